@@ -28,6 +28,8 @@ export interface CourseLab {
   readonly versions?: Versions;
   /** The share of its points that the lab keeps at most, if it breaks a rule that protects data. */
   readonly cap?: number;
+  /** True if its public tests earn at least their step points. */
+  readonly hasStepPoints?: true;
 }
 
 /** Keys are numbers of labs. */
@@ -108,6 +110,10 @@ export function courseLines(
 /** Undefined if the course has no cap on this lab. */
 export function capInCourse(lab: number, course: Course = courseHere()): number | undefined {
   return course[lab]?.cap;
+}
+
+export function hasStepPoints(lab: number, course: Course = courseHere()): boolean {
+  return course[lab]?.hasStepPoints === true;
 }
 
 export function capInWords(cap: number): string {

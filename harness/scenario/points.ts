@@ -2,14 +2,20 @@
  * Counts the points of a lab, or of one of its parts. The grader and all commands at home use it.
  *
  * Promises: pure, so the site's page runs it too.
- * Read next: instructor/points/settle-lab.ts; progress/standing.ts.
+ * Read next: step-points.ts; instructor/points/settle-lab.ts; progress/standing.ts.
  */
+import {listStepFloors} from './step-points';
+import type {StepFloor} from './step-points';
 
 export interface ScoredTest {
   readonly points: number;
   readonly verdict?: string;
   /** True if its failure broke a rule that protects data. */
   readonly canLoseData?: boolean;
+  /** Give it for all public tests of a lab with step points, and for no other test. */
+  readonly step?: number | undefined;
+  /** The letter of the lab's part. Each part has its own steps. */
+  readonly part?: string | undefined;
 }
 
 export interface PartRules {
@@ -17,22 +23,34 @@ export interface PartRules {
   readonly cap?: number | undefined;
   /** Default: the points of all the given tests. */
   readonly worth?: number;
-  /** Journals of schema 1 stored this sum. Default: the points of the tests that passed. */
+  /** Journals of schema 1 stored this sum. By default it is counted from the tests. */
   readonly uncapped?: number | undefined;
+}
+
+/** Step points that are more than the sum of the passed tests. */
+export interface StepGain extends StepFloor {
+  /** The cap leaves this much of `points`. It takes step points first. */
+  readonly kept: number;
 }
 
 /** The numbers are not rounded. */
 export interface PartScore {
   readonly passed: number;
+  /** Has one item per part whose step points add something to `passed`. */
+  readonly stepGains: readonly StepGain[];
   readonly uncapped: number;
   readonly earned: number;
 }
 
 export function scorePart(tests: readonly ScoredTest[], rules: PartRules): PartScore {
   const passed = addPoints(tests.filter(({verdict}) => verdict === 'passed'));
-  const {cap = 1, worth = addPoints(tests), uncapped = passed} = rules;
-  if (!tests.some(test => test.canLoseData)) return {passed, uncapped, earned: uncapped};
-  return {passed, uncapped, earned: Math.min(uncapped, worth * cap)};
+  const floors = listStepFloors(tests).filter(({points}) => roundPoints(points) > 0);
+  const added = addPoints(floors);
+  const {cap = 1, worth = addPoints(tests), uncapped = passed + added} = rules;
+  const earned = tests.some(test => test.canLoseData) ? Math.min(uncapped, worth * cap) : uncapped;
+  const keptShare = Math.max(0, 1 - (uncapped - earned) / added);
+  const stepGains = floors.map(floor => ({...floor, kept: floor.points * keptShare}));
+  return {passed, stepGains, uncapped, earned};
 }
 
 export function addPoints(items: readonly {readonly points: number}[]): number {

@@ -33,6 +33,8 @@ export interface ScenarioFound extends RunFound, Pick<ScenarioGrade,
   'name' | 'part' | 'section' | 'group' | 'title' | 'isHidden'> {
   /** Its share of the points, beside the other scenarios of its kind: public or hidden. */
   readonly weight: number;
+  /** A public test's step when it was graded. Kits before 0.10.0 stored none. */
+  readonly step?: number;
   /** With earlier labs stood in; absent if that was not run. */
   readonly stoodIn?: RunFound;
 }

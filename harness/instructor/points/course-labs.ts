@@ -1,5 +1,5 @@
 /**
- * From an instructor's policy to what a student's copy says of it: points, due dates, the cap.
+ * From an instructor's policy to what a student's copy says of it: points, due dates, its rules.
  *
  * Promises: pure. The secret, the students and everything about hidden tests stay behind: no value
  * of them changes what comes out.
@@ -63,6 +63,7 @@ function courseLab(policy: Policy, lab: Lab, copy: {readonly hasSnapshots: boole
     ...named.length === 0 ? {}
       : {scenarios: Object.fromEntries(named.map(one => [one.name, shareOf(one)]))},
     ...rest, ...cap < 1 ? {cap} : {},
+    ...policy.stepPoints?.includes(lab.number) === true && {hasStepPoints: true},
   };
 }
 

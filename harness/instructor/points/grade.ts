@@ -10,6 +10,7 @@ import type {PastedCode} from '../handout/pasted/find-pasted';
 import type {FailureCard} from '../../report/failure-card';
 import type {Verdict} from '../../scenario/outcome';
 import {roundPoints} from '../../scenario/points';
+import type {StepGain} from '../../scenario/points';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
 import type {LabAccount} from './lab-account';
@@ -38,6 +39,8 @@ export interface ScenarioGrade {
   readonly title: string;
   /** Whether it is one of tests/hidden. */
   readonly isHidden: boolean;
+  /** Only the public tests of a lab with step points have it. */
+  readonly step?: number;
   readonly points: number;
   readonly pointsMost: number;
   readonly verdict: Verdict;
@@ -100,6 +103,8 @@ export interface LabGrade {
   readonly safetyBroken?: readonly string[];
   /** Where the policy lets an unsafe lab earn only so much, and its scenarios came to more. */
   readonly capped?: Capped;
+  /** The points that step points add to those of `scenarios`, per part. Absent if none. */
+  readonly stepGains?: readonly StepGain[];
   /** Absent if nobody can tell, or if the failures are an earlier lab's. */
   readonly fixFirst?: FunctionToFix;
   /** The kit's compiled code in any file of the hand-in that counts. It changes no points. */

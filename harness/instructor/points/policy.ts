@@ -131,6 +131,8 @@ export interface Policy {
   readonly hasSnapshots?: boolean;
   /** The share of its points that a lab or a part keeps at most, if it harms data. */
   readonly safety?: {readonly labAtMost?: number};
+  /** In these labs, the public tests earn at least their step points. */
+  readonly stepPoints?: readonly number[];
   /** The languages in which lab 12 may be written. The default is Python and Go. */
   readonly languages?: Languages;
   /** By whose clock days are counted: 'Europe/Berlin'. */
@@ -168,6 +170,8 @@ export interface ColumnPolicy {
 
 /** `course new` sets `safety.labAtMost` to this. Without a policy there is no cap. */
 export const NEW_COURSE_CAP = 0.7;
+/** `course new` sets `stepPoints` to these labs. Their closing steps hold most of their points. */
+export const NEW_COURSE_STEP_POINTS: readonly number[] = [3, 4, 5, 7];
 
 export const DEFAULT_POLICY: Policy = {
   rulesVersion: RULES_VERSION,

@@ -1,13 +1,17 @@
 /**
  * What a lab earned: its scenarios counted up by the policy, in the run that came to more.
  *
- * Promises: pure; points are rounded once, when they are what they count. A lab that broke a rule
- * which protects data earns no more than the policy lets it, and its scenarios then share that. In
- * a lab with parts, all of this holds for each part by itself.
+ * Promises: points are rounded once, when they are what they count. A lab that broke a rule which
+ * protects data earns no more than the policy lets it, and its scenarios then share that. Step
+ * points change no scenario's points. In a lab with parts, all of this holds for each part by
+ * itself. It is pure, except that gradings without stored steps take them from the lab's table.
  * Read next: ./shares.ts, for what a scenario is worth; settle.ts.
  */
 import {definedFields} from '../../host/json';
+import {labNumbered} from '../../scenario/labs';
 import {scorePart} from '../../scenario/points';
+import type {StepGain} from '../../scenario/points';
+import {findStepOfTest} from '../../scenario/test-step';
 import type {Told} from '../grader/engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
 import {exactPoints, roundPoints} from './grade';
@@ -28,7 +32,8 @@ interface Counted {
   readonly runs: readonly ExplainedRun[];
   /** What the scenarios that passed are worth. */
   readonly shares: number;
-  /** The same, but from schema 1 as it was counted then. */
+  readonly stepGains: readonly StepGain[];
+  /** Both together, but from schema 1 as it was counted then. */
   readonly points: number;
   readonly broke: readonly string[];
   /** What is left of the points where safety broke. */
@@ -57,24 +62,36 @@ interface SettledPart extends Part, BothRuns {
 
 type ShareOf = (scenario: ScenarioFound) => number;
 
+interface Scoring {
+  readonly policy: Policy;
+  readonly shareOf: ShareOf;
+  /** Empty unless the lab has step points. */
+  readonly stepsByTest: ReadonlyMap<ScenarioFound, number | undefined>;
+}
+
 export function labGrade(found: LabFound, policy: Policy): LabGrade {
   const worth = worthOf(policy, {number: found.lab, points: found.points});
   const shareOf = sharesOf(found, worth, policy);
+  const stepsByTest = findSteps(found, policy);
   const parts = splitIntoParts(found, worth, shareOf)
-    .map(part => settlePart(part, found, {policy, shareOf}));
+    .map(part => settlePart(part, found, {policy, shareOf, stepsByTest}));
   const earnedIn = (run: (part: SettledPart) => Counted): number =>
     roundPoints(parts.reduce((sum, part) => sum + run(part).earned, 0));
   const isOwn = parts.every(({own, better}) => better === own);
   const broke = inSafetyOrder(parts.flatMap(({better}) => better.broke));
   const capped = capOver(parts, found);
-  const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned}}) => {
+  const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned, stepGains}}) => {
+    const forTests = stepGains.reduce((rest, {kept}) => rest - kept, earned);
     // Schema 1 kept the sum in whole cents.
-    const factor = Math.abs(earned - shares) < 0.01 ? 1 : earned / shares;
+    const factor = Math.abs(forTests - shares) < 0.01 ? 1 : forTests / shares;
     return scenarios.map((scenario, n) => [scenario, scenarioGrade(scenario, runs[n]!, {
       lab: found.lab, policy, pointsMost: shareOf(scenario), factor,
+      step: stepsByTest.get(scenario),
     })] as const);
   }));
   const tests = found.scenarios.map(scenario => grades.get(scenario)!);
+  const gains = parts.flatMap(({better}) => better.stepGains)
+    .map(gain => ({...gain, points: exactPoints(gain.points), kept: exactPoints(gain.kept)}));
   const fixFirst = isOwn ? found.fixFirst : stillToFix(found, tests);
   return {
     lab: found.lab, name: found.name, title: found.title,
@@ -86,8 +103,18 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
     scenarios: tests,
     ...broke.length === 0 ? {} : {safetyBroken: broke},
+    ...gains.length > 0 && {stepGains: gains},
     ...definedFields({fixFirst, capped, brokenEarlier: nameBrokenLabs(found, policy)}),
   };
+}
+
+/** Schema 1 kept only the sum of one of its two runs, so it gets no step points. */
+function findSteps(found: LabFound, {stepPoints = []}: Policy): Scoring['stepsByTest'] {
+  if (!stepPoints.includes(found.lab) || found.former !== undefined) return new Map();
+  const tests = found.scenarios.filter(test => !test.isHidden);
+  const hasStoredSteps = tests.some(test => test.step !== undefined);
+  const lab = hasStoredSteps ? undefined : labNumbered(found.lab);
+  return new Map(tests.map(test => [test, lab ? findStepOfTest(lab, test) : test.step]));
 }
 
 /** Stand-ins may have cured or changed the failures for which a function was named. */
@@ -135,17 +162,21 @@ function splitIntoParts(
 }
 
 function settlePart(
-  part: Part, found: LabFound,
-  {policy, shareOf}: {readonly policy: Policy; readonly shareOf: ShareOf},
+  part: Part, found: LabFound, {policy, shareOf, stepsByTest}: Scoring,
 ): SettledPart {
   const {scenarios, worth} = part;
   const cap = policy.safety?.labAtMost;
   const count: Count = (runs, known) => {
-    const tests = runs.map(({verdict, broke = []}, n) =>
-      ({verdict, points: shareOf(scenarios[n]!), canLoseData: broke.length > 0}));
-    const {passed, uncapped, earned} = scorePart(tests, {cap, worth, uncapped: known});
+    const tests = scenarios.map((scenario, n) => {
+      const {verdict, broke = []} = runs[n]!;
+      return {
+        verdict, points: shareOf(scenario), canLoseData: broke.length > 0,
+        part: scenario.part, step: stepsByTest.get(scenario),
+      };
+    });
+    const {passed, stepGains, uncapped, earned} = scorePart(tests, {cap, worth, uncapped: known});
     const broke = runs.flatMap(run => run.broke ?? []);
-    return {runs, shares: passed, points: uncapped, broke, earned};
+    return {runs, shares: passed, stepGains, points: uncapped, broke, earned};
   };
   const both = found.former === undefined
     ? bothRuns({...found, scenarios}, count) : formerRuns(found, found.former, {count, worth});
@@ -195,10 +226,11 @@ function formerRuns(
 
 function scenarioGrade(
   found: ScenarioFound, run: ExplainedRun,
-  {lab, policy, pointsMost, factor}: {
+  {lab, policy, pointsMost, factor, step}: {
     readonly lab: number; readonly policy: Policy; readonly pointsMost: number;
     /** Of the points, what the lab may keep. */
     readonly factor: number;
+    readonly step: number | undefined;
   },
 ): ScenarioGrade {
   const {name, part, section, group, title, isHidden} = found;
@@ -208,7 +240,7 @@ function scenarioGrade(
     name, ...part !== undefined && {part}, section, group, title, isHidden,
     points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
     pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
-    ...definedFields({isRuleOnly, isLucky}), ...isMasked && {isMasked},
+    ...definedFields({step, isRuleOnly, isLucky}), ...isMasked && {isMasked},
     reveal: revealOf(policy, lab, name, isHidden),
     visibility: visibilityOf(policy, lab, name, isHidden),
   };

@@ -7,6 +7,7 @@
  */
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
+import {findStepOfTest} from '../../../scenario/test-step';
 import {withoutText} from '../found';
 import type {BrokenLabFound, LabFound, RunFound, ScenarioFound, Weights} from '../found';
 import type {FunctionToFix} from '../../points/grade';
@@ -75,9 +76,11 @@ function scenarioFound(
 ): ScenarioFound {
   const {definition: {name, part, section, group, title, points}, isHidden} = own.task;
   const {weight = points} = own.task;
+  const step = isHidden ? undefined : findStepOfTest(own.task.lab, own.task.definition);
   const isAgain = standIn !== undefined && standIn !== own;
   return {
     name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight,
+    ...step !== undefined && {step},
     ...keepsText ? runFound(own) : withoutText(runFound(own)),
     ...isAgain ? {stoodIn: runFound(standIn)} : {},
   };

@@ -61,7 +61,8 @@ describe('a policy file', () => {
     [[], 'the whole: takes an object of settings, not []'],
     [{colour: 1}, 'colour: there is no such setting; there are $schema, labs, seeds, ' +
       'hiddenSeeds, hiddenShare, reveal, visibility, late, students, typeErrors, scenarioPoints, ' +
-      'standIns, languages, safety, fileNames, timeZone, sections, columns, quiz, hunt'],
+      'standIns, languages, safety, stepPoints, fileNames, timeZone, sections, columns, quiz, ' +
+      'hunt'],
     [{labs: {election: {}}}, 'labs.election: a lab goes by its number, such as "5"'],
     [{labs: {99: {points: 1}}}, `labs.99: there is no lab 99; the labs are ${LABS}`],
     [{labs: {5: {points: -1}}}, 'labs.5.points: takes a number of points, 0 or more, not -1'],
