@@ -27,6 +27,7 @@ import {findTool} from './tools';
 /** Users of a place: one for each process that runs at the same time. */
 const USERS = 64;
 const PLACES = 200;
+const PLACE_NAME = /^\d+$/;
 /** Says in a place's folder whose it is. */
 const OWNER = 'owner';
 /** The folder of what all places share. */
@@ -180,12 +181,6 @@ function lockUsers(number: number): (() => void) | undefined {
 /** Clears away what graders left that are no more. */
 export function sweepPlaces(): void {
   const base = baseFolder();
-  const shared = path.join(base, SHARED);
-  for (const name of fs.readdirSync(shared)) {
-    const file = path.join(shared, name);
-    const age = Date.now() - (fs.statSync(file, {throwIfNoEntry: false})?.mtimeMs ?? Infinity);
-    if (age > SHARED_FOR_MS) removeFolder(file);
-  }
   for (const name of fs.readdirSync(base).filter(one => one !== SHARED)) {
     const folder = path.join(base, name);
     if (isOwned(folder)) continue;
@@ -201,13 +196,36 @@ export function sweepPlaces(): void {
       continue;
     }
     try {
-      if (/^\d+$/.test(name)) lockUsers(Number(name))?.();
+      if (PLACE_NAME.test(name)) lockUsers(Number(name))?.();
       removeNow(swept);
     } catch {
       // A later grader will sweep it.
       rename(swept, folder);
     }
   }
+  sweepSharedFolders(base);
+}
+
+/** An old folder may be in use while any place is held, because clocks jump and machines sleep. */
+function sweepSharedFolders(base: string): void {
+  const isAnyPlaceHeld = (): boolean => fs.readdirSync(base).some(name => PLACE_NAME.test(name));
+  for (const name of fs.readdirSync(path.join(base, SHARED))) {
+    const folder = path.join(base, SHARED, name);
+    if (ageMs(folder) <= SHARED_FOR_MS || isAnyPlaceHeld()) continue;
+    // A grader that starts now finds the whole folder or none of it.
+    const swept = path.join(base, `swept-${process.pid}-${name}`);
+    try {
+      rename(folder, swept);
+      if (isAnyPlaceHeld()) rename(swept, folder);
+      else removeFolder(swept);
+    } catch {
+      // Another grader has swept it, or has made it again.
+    }
+  }
+}
+
+function ageMs(folder: string): number {
+  return Date.now() - (fs.statSync(folder, {throwIfNoEntry: false})?.mtimeMs ?? Infinity);
 }
 
 /** Whether the grader that made the folder runs, or has not yet said who it is. */
@@ -215,8 +233,7 @@ function isOwned(folder: string): boolean {
   try {
     return isRunning(fs.readFileSync(path.join(folder, OWNER), 'utf8'));
   } catch {
-    const age = Date.now() - (fs.statSync(folder, {throwIfNoEntry: false})?.mtimeMs ?? Infinity);
-    return age < 60_000;
+    return ageMs(folder) < 60_000;
   }
 }
 
