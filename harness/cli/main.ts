@@ -102,7 +102,8 @@ export function explain(error: unknown, help: string): number {
   }
   // Like CannotWrite, this error is known by its name.
   if (error instanceof Error && error.name === 'ControlFailed') {
-    const usual = '. Restore any damaged file of the kit, or install it again, and run npm ci.';
+    const usual = '. Try again. If it stops again, restore any damaged file of the kit, ' +
+      'and run npm ci.';
     const line = `nobody was graded, because ${error.message}${advice || usual}`;
     process.stderr.write(`flotilla: ${line}\n`);
     return EXIT.failed;

@@ -53,7 +53,7 @@ export interface Elsewhere {
   /** Starts process-guest.js there. It may be called again once that process is gone. */
   start(options: readonly string[], stdio: readonly ('pipe' | 'ignore')[]): GuestProcess;
   /** Reports a process that has ended by itself, before it could run any code of a box. */
-  failedToStart?(reason: string): void;
+  failedToStart?(reason: string): void | Promise<void>;
   /** What a file of this side is called there. @throws Error if it is not there. */
   pathOf(file: string): string;
   /** Ends the process, and whatever it has started. */
@@ -155,7 +155,7 @@ export class ProcessHost implements WatchedHost {
     const mustGreet = this.death === undefined && this.options.guestFile === undefined;
     if (mustGreet && !await hasSpoken && this.death === undefined) {
       const death = deathBeforeGreeting(code, signal);
-      this.elsewhere?.failedToStart?.(death.said);
+      await this.elsewhere?.failedToStart?.(death.said);
       return this.die(death);
     }
     this.die(this.elsewhere?.tookTooMuch() === true

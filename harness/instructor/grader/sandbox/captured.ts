@@ -18,7 +18,7 @@ export interface Captured {
 }
 
 /** After the end of a program, what it said may still be on its way. */
-const LEFTOVERS_MS = 5_000;
+export const LEFTOVERS_MS = 5_000;
 
 export interface CaptureLimits {
   readonly deadlineMs: number;

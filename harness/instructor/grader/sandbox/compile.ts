@@ -2,8 +2,8 @@
  * Compiles a submission in the sandbox, once; afterwards it is only run.
  *
  * Promises: whatever a file does to the compiler, the trusted side only parses the bytes that came
- * back and writes them down. A file that the compiler dies of twice is named, and the others are
- * compiled without it.
+ * back and writes them down. A file that drives the compiler into a limit twice is named, and the
+ * others are compiled without it. Any other end without an answer is the grader's failure.
  * Read next: host/compile-guest.js, the other side.
  */
 import fs from 'node:fs';
@@ -13,7 +13,9 @@ import {compile} from '../../../host/register.js';
 import {removeFolder} from '../../../system/remove-folder.js';
 import {firstLabWith} from '../engine/lab-files';
 import {capture} from './captured';
+import type {Captured} from './captured';
 import type {Mount} from './confinement';
+import {FailedStart} from './failed-start';
 import {withoutFolder} from './guest-package';
 import {BUILD_DEADLINE_MS, COMPILED_LIMIT, COMPILER} from './limits';
 import type {Stage} from './stage';
@@ -68,7 +70,7 @@ async function compileShutIn(
   // The native compiler takes all files at once, so what ended it is not known.
   let natively = true;
   for (let bombs = 0; waiting.length > 0;) {
-    const {answers, stopped} = await compileAll(stage, waiting, {natively});
+    const {answers, stopped, code, stderr} = await compileAll(stage, waiting, {natively});
     answers.forEach((answer, n) => keep(waiting[n]!, answer));
     waiting = waiting.slice(answers.length);
     const [culprit, ...others] = waiting;
@@ -82,7 +84,10 @@ async function compileShutIn(
       suspect = culprit;
       continue;
     }
-    keep(culprit, {error: `the compiler ${stopped ?? 'gave no answer'}`, isByLimit: true});
+    if (stopped === undefined) {
+      throw new FailedStart(`the compiler ended without an answer (code ${code})`, stderr);
+    }
+    keep(culprit, {error: `the compiler ${stopped}`, isByLimit: true});
     waiting = others;
     if (bombs++ < BOMBS) continue;
     for (const file of others) {
@@ -118,24 +123,29 @@ function compileOurs(file: string): Compiled {
   return compiled;
 }
 
+interface CompilerRun extends Captured {
+  readonly answers: readonly Compiled[];
+  readonly stderr: string;
+}
+
 async function compileAll(
   stage: Stage, files: readonly string[], {natively}: {readonly natively: boolean},
-): Promise<{readonly answers: readonly Compiled[]; readonly stopped?: string}> {
+): Promise<CompilerRun> {
   const {packages: {compiler}, node} = stage.equipment;
   const native = natively ? nativeCompilerFor(stage) : NO_NATIVE_COMPILER;
-  const {child, gone} = stage.start({
+  const {child, gone, stderr} = stage.start({
     executable: node, limits: COMPILER,
     arguments: [stage.inside(compiler, '/kit', 'harness/host/compile-guest.js'), ...native.words],
     mounts: [{outside: compiler, inside: '/kit'}, ...stage.mounts, ...native.mounts],
   });
   const names = files.map(file => stage.pathOf(file));
-  const {output, stopped} = await capture(child, JSON.stringify(names), {
+  const captured = await capture(child, JSON.stringify(names), {
     deadlineMs: BUILD_DEADLINE_MS, characters: COMPILED_LIMIT,
   });
   await gone;
   if (native.scratch !== undefined) removeFolder(native.scratch);
-  const lines = output.split('\n').slice(0, -1).slice(0, files.length);
-  return {answers: lines.map(answerIn), ...stopped === undefined ? {} : {stopped}};
+  const lines = captured.output.split('\n').slice(0, -1).slice(0, files.length);
+  return {...captured, answers: lines.map(answerIn), stderr: await stderr};
 }
 
 interface NativeCompiler {

@@ -6,7 +6,6 @@
  * Each process has a fresh folder to write in. Only a sample's build fills the compiler's cache.
  * Read next: toolchain.ts; build-inside.js; programs/program-host.ts.
  */
-import type {ChildProcess} from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -26,6 +25,7 @@ import {copyFolder} from '../../../system/copy-folder';
 import {WrongUse} from '../../../system/wrong-use';
 import type {SandboxReport} from '../../points/grade';
 import {capture} from './captured';
+import {FailedStart} from './failed-start';
 import type {Mount, Surroundings} from './confinement';
 import {BUILDER, BUILT_LIMIT, FIRST_BUILD_MINUTES, PROGRAM, PROGRAM_FOLDER_MB} from './limits';
 import {makeReadable} from './place';
@@ -130,14 +130,12 @@ export class ProgramStage {
     const {stage, toolchain} = this;
     const [first, ...rest] = onThisSystem(words);
     const tool = findCommand(first, toolchain);
-    const {child, tookTooMuch} = stage.start({
+    const {child, tookTooMuch, stderr} = stage.start({
       // The system's /bin is mounted, and may have no Node.js or another one.
       executable: {...stage.equipment.node, inside: '/node'}, limits: BUILDER,
       mounts: toolchain.mounts.concat(cache ?? []), surroundings: this.surroundings(tool),
       arguments: ['-e', fs.readFileSync(path.join(__dirname, 'build-inside.js'), 'utf8')],
-    }, ['pipe', 'pipe', 'pipe']);
-    let complaint = '';
-    (child as ChildProcess).stderr!.on('data', text => { complaint ||= String(text); });
+    });
     const fillsCache = cache?.isWritable === true;
     const order = JSON.stringify({
       words: [tool, ...rest], files, fillsCache,
@@ -148,8 +146,9 @@ export class ProgramStage {
     const command = `${fillsCache ? 'the first build with ' : ''}"${words.join(' ')}"`;
     const limit = tookTooMuch() ? 'took more memory than it may' : captured.stopped;
     if (limit !== undefined) return {reason: `${command} ${limit}`, output: ''};
+    if (captured.output === '') throw new FailedStart(`${command} did not run`, await stderr);
     const {ending, output, built} = parsed(captured.output);
-    if (typeof output !== 'string') return {reason: `${command} did not run`, output: complaint};
+    if (typeof output !== 'string') return {reason: `${command} gave no result`, output: ''};
     if (ending === 'ENOENT' || ending === 'EACCES') {
       return {reason: `${command} needs ${fs.realpathSync(tool)}, which is out of reach`, output};
     }
@@ -190,7 +189,7 @@ export class ProgramStage {
         ...around, folder: {outside: ownFolder, inside: INSIDE},
         variables: {...variablesOfProcess(this.processCount), ...around.variables},
       },
-    }, ['pipe', 'pipe', 'pipe']);
+    });
     // Deeper files wait for the submission's end, when nothing can swap a folder for a link.
     started.gone.then(() => removeTopFiles(ownFolder)).catch(() => undefined);
     const said = `took more than ${PROGRAM.memoryMb} MB for memory and files`;

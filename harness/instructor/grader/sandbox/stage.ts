@@ -20,7 +20,7 @@ import type {CompiledBefore} from './compile';
 import type {Confinement, Mount, Program} from './confinement';
 import {programForScript} from './deno';
 import type {Wall} from './deno';
-import {FailedStart} from './failed-start';
+import {FailedStart, readStderr} from './failed-start';
 import {isInGuestPackage} from './guest-package';
 import type {Packages} from './guest-package';
 import {SERVERS} from './limits';
@@ -29,7 +29,7 @@ import {endUser, makeReadable} from './place';
 import type {Place} from './place';
 import type {ShortageCheck} from './process-shortage';
 import {startProgram} from './start-program';
-import type {Child, Stdio} from './start-program';
+import type {Child} from './start-program';
 import {typeErrorsOf} from './type-errors';
 
 /** What all stages of a place share. */
@@ -83,7 +83,7 @@ export class Stage {
     return {file, shownAs: name};
   }
 
-  /** Compiles all files. What does not compile says so when it is loaded. */
+  /** Compiles all files. What does not compile says so when it is loaded. @throws FailedStart */
   compile(): Promise<void> {
     return compileStage(this, this.compiled);
   }
@@ -111,18 +111,19 @@ export class Stage {
       ? this.inside(kit, '/kit', 'harness/host/process-guest.js') : this.pathOf(options.guestFile);
     let started: Started | undefined;
     const host = new ProcessHost({...options, heapMb: HEAP_MB, elsewhere: {
-      start: (given, stdio) => {
+      start: given => {
         const script = {
           file: guest, arguments: given, limits: SERVERS,
           v8Flags: flagsOfGuest(options.isUnguarded === true, wall ? 'deno' : 'node'),
           mounts: [{outside: kit, inside: '/kit'}, ...this.mounts],
         };
-        started = this.start(programForScript(script, this.equipment), stdio);
+        started = this.start(programForScript(script, this.equipment));
         return started.child;
       },
-      failedToStart: reason => {
+      failedToStart: async reason => {
         const runtime = wall?.name ?? `Node.js ${process.versions.node}`;
-        this.failedStart ??= new FailedStart(`${reason} under ${runtime}`);
+        const stderr = await started?.stderr;
+        this.failedStart ??= new FailedStart(`${reason} under ${runtime}`, stderr);
       },
       usesDeno: wall !== undefined,
       pathOf: file => this.pathOf(file),
@@ -208,7 +209,7 @@ export class Stage {
   }
 
   /** Starts a program as a user that nothing else runs as. */
-  start(program: Program, stdio: Stdio = ['pipe', 'pipe', 'ignore']): Started {
+  start(program: Program): Started {
     if (this.isClosed) throw new Error('the stage is closed, and nothing more starts in it');
     this.expectNoShortage();
     this.expectNoFailedStart();
@@ -216,7 +217,8 @@ export class Stage {
     const user = confinement.hasUsers ? place.takeUser() : 0;
     makeReadable(this.folder);
     const {child, tookTooMuch, findShortage} =
-      startProgram(confinement, program, {user, group: place.group}, stdio);
+      startProgram(confinement, program, {user, group: place.group}, ['pipe', 'pipe', 'pipe']);
+    const stderr = readStderr(child);
     this.shortageChecks.push(findShortage);
     let hasSpoken = false;
     child.stdout.once('data', () => { hasSpoken = true; });
@@ -231,7 +233,7 @@ export class Stage {
     });
     // Whoever closes the stage is told.
     gone.catch(() => undefined);
-    const started = {child, tookTooMuch, gone, kill: () => killTree(child)};
+    const started = {child, tookTooMuch, gone, stderr, kill: () => killTree(child)};
     this.running.add(started);
     return started;
   }
@@ -244,6 +246,8 @@ export interface Started {
   kill(): void;
   /** Settled once nothing of it runs. */
   readonly gone: Promise<void>;
+  /** The beginning of its stderr. Submitted code can write there, once it runs. */
+  readonly stderr: Promise<string>;
 }
 
 function isWithin(folder: string, file: string): boolean {

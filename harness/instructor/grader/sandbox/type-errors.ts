@@ -16,6 +16,7 @@ import {LAB_FILES} from '../../../submission/file-rule';
 import {capture} from './captured';
 import {closeProject} from './closed-project';
 import type {Project} from './closed-project';
+import {FailedStart} from './failed-start';
 import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
 import type {Stage} from './stage';
 
@@ -40,7 +41,9 @@ export async function typeErrorsOf(stage: Stage): Promise<readonly string[]> {
   if (ending === undefined) return errors;
   const again = await check(stage, name);
   if (again.ending === undefined) return again.errors;
-  if (again.ending.startsWith(NOT_STARTED)) throw new Error(`the type checker ${again.ending}`);
+  if (again.ending.startsWith(NOT_STARTED)) {
+    throw new FailedStart(`the type checker ${again.ending}`, again.stderr);
+  }
   return [...again.errors, `the type checker ${again.ending}`];
 }
 
@@ -48,6 +51,7 @@ interface Checked {
   readonly errors: readonly string[];
   /** Why it did not come to its end. */
   readonly ending?: string;
+  readonly stderr?: string;
 }
 
 async function check(stage: Stage, name: string): Promise<Checked> {
@@ -65,7 +69,7 @@ async function checkWith(stage: Stage, name: string, options: object): Promise<C
   writeProject(stage, folder, options);
   const words = ['-p', stage.inside(project.outside, project.inside, ''), '--pretty', 'false'];
   const programFolder = {outside: checkerProgram, inside: '/tsc'};
-  const {child, gone} = stage.start({
+  const {child, gone, stderr} = stage.start({
     ...name.endsWith('.js')
       ? {executable: node, arguments: [stage.inside(checkerProgram, '/tsc', name), ...words]}
       : {
@@ -86,7 +90,7 @@ async function checkWith(stage: Stage, name: string, options: object): Promise<C
   if (refused !== undefined) throw new Error(`the type checker cannot work here: ${refused}`);
   const ending = stopped ?? (code !== 0 && output === '' ? endingBy(code) : undefined);
   const errors = errorsIn(output, stage);
-  return ending === undefined ? {errors} : {errors, ending};
+  return ending === undefined ? {errors} : {errors, ending, stderr: await stderr};
 }
 
 function writeProject(stage: Stage, folder: string, options: object): void {

@@ -16,10 +16,11 @@ const NODE_OPTIONS = `--require ${JSON.stringify(PRELOADED)}`;
 const NO_PROGRAM = 'the servers\' program is missing';
 const FAILS = 'the kit\'s own solution fails the test 1-empty';
 const NO_START = 'the servers\' process ended at its start (code ';
+const NO_FILE = 'Error: Cannot find module \'/nowhere.js\'';
 const ALWAYS_REFERENCE = 'the reference runs in place of the submission';
 const PROBLEMS_BY_BREAK = {
   [NO_PROGRAM]: NO_START,
-  'the compiler is missing': `${FAILS} (The tests cannot load skeleton/log.ts: the compiler`,
+  'the compiler is missing': `the compiler ended without an answer (code 1): ${NO_FILE}`,
   'a path is spelt in two ways': `${FAILS} (Your code imports '../../host/guest'`,
   [ALWAYS_REFERENCE]: 'the untouched skeleton passes',
   'the type checker finds no declarations': 'the kit\'s own solution gets a type error',
@@ -66,7 +67,9 @@ describe('the grader\'s control', () => {
     run('course new course --zone UTC --students class.csv');
     const files = listFilesDeep(at('course'));
     const variables = {BREAK: NO_PROGRAM, ...WHOLE_CONTROL};
-    expectStopped(run('course grade 1 class --course course', variables), NO_START);
+    const stopped = run('course grade 1 class --course course', variables);
+    expectStopped(stopped, NO_START);
+    expect(stopped.err).to.include('/nowhere.js');
     expect(listFilesDeep(at('course'))).to.deep.equal(files);
   });
 

@@ -166,6 +166,18 @@ describe('compiling in a sandbox', function compiling() {
     await stage.close();
   });
 
+  it('blames no file if the compiler ends without an answer, and says why it ended', async () => {
+    const stage = await shutIn.stageOf({'a.ts': 'export {};'});
+    const broken = running(stage, '/bin/sh', '-c', 'echo "no such folder" >&2; exit 1');
+
+    expect(await slipOf(broken.compile()))
+      .to.equal('the compiler ended without an answer (code 1): no such folder');
+    expect(await slipOf(broken.typeErrors()))
+      .to.equal('the type checker did not start (exit code 1): no such folder');
+    expect(fs.readdirSync(stage.subject.folder)).to.deep.equal(['a.ts']);
+    await stage.close();
+  });
+
   it('blames nobody for a type checker that is not there or does not start', async () => {
     const stage = await shutIn.stageOf({'a.ts': 'export {};'});
     const absent = withOther(stage, {checkerProgram: '/no/checker'});

@@ -9,6 +9,7 @@ import {courseFrom} from '../../../../harness/instructor/points/course-labs';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {unfinishedLines} from '../../../../harness/instructor/reports/remarks';
 import {tryLanguages} from '../../../../harness/instructor/grader/sandbox/language-trial';
+import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import {ProgramStage} from '../../../../harness/instructor/grader/sandbox/program-stage';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
@@ -100,6 +101,18 @@ describe('the grader\'s machine for lab 12', () => {
     const language = {...SHELL, build: 'sh raft.py', kitFolder: GO_LABS.sample};
     const outcome = await stageOf(text, language).build().catch((error: unknown) => error);
     expect(outcome).to.be.an('error').with.property('message').that.includes('nil map');
+  });
+
+  it('blames no submission for a build that could not begin, and says why', async function () {
+    await needsNamespaces(this);
+    const {equipment, folder: staged} = sandbox!.openCompiled(new Map([[SHELL.file, HELLO]]));
+    const commandLine = () => ['/bin/sh', '-c', 'echo "no such folder" >&2; exit 1'];
+    const confinement = {...equipment.confinement, commandLine};
+    const stage = new Stage({...equipment, confinement}, staged);
+    const program = new ProgramStage(stage, '', {...SHELL, name: 'shell', build: 'sh raft.py'});
+    const outcome = await program.build().catch((error: unknown) => error);
+    expect(outcome).to.be.an('error')
+      .that.includes({name: 'FailedStart', message: '"sh raft.py" did not run: no such folder'});
   });
 
   it('needs a language only if lab 12 is graded', async () => {
