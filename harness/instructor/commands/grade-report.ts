@@ -6,9 +6,12 @@
 import path from 'node:path';
 import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
+import {root} from '../../host/register.js';
 import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
-import {hasOpenSeeds, NEW_COURSE_CAP} from '../points/policy';
+import {
+  DEFAULT_POLICY, digestOf, hasOpenSeeds, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS,
+} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
@@ -40,6 +43,8 @@ import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 const UNCLEAR_FILES_TOLD = 10;
+/** This file has the cap and the step points of a new course. */
+const SHIPPED_POLICY = path.join(root, 'docs', 'examples', 'policy.json');
 
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
@@ -131,7 +136,7 @@ export function sayWhatIsNext(
   // A policy that sets the cap to 1 has decided against it.
   const hasDecided = run.policy.safety?.labAtMost !== undefined;
   const unsafeCount = grades.filter(grade => unsafeLabs(grade).length > 0).length;
-  if (!hasDecided && unsafeCount > 0) print(describeMissingCap(unsafeCount));
+  if (!hasDecided && unsafeCount > 0) print(...describeMissingCap(unsafeCount, run));
   if (isInEarnest && hasOpenSeeds(run.policy, run.policyDigest)) {
     print(paintFor(look).dim(OPEN_SEEDS));
   }
@@ -140,12 +145,26 @@ export function sayWhatIsNext(
   print(`Open ${classPagePath(outFolder)}`);
 }
 
-function describeMissingCap(unsafeCount: number): string {
+function describeMissingCap(unsafeCount: number, run: ClassGrades['run']): readonly string[] {
   const percent = Math.round(100 * NEW_COURSE_CAP);
-  const policy = `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}}`;
-  return `${counted(unsafeCount, 'submission')} can lose data, and no cap applies. ` +
-    `A new course would cap such a lab at ${percent} % of its points. ` +
-    `To do that here, put ${policy} in a policy file (--policy).`;
+  return [
+    `${counted(unsafeCount, 'submission')} can lose data, and no cap applies. ` +
+      `A new course would cap such a lab at ${percent} % of its points. ` +
+      'It would also give step points for the finished steps of an unfinished lab.',
+    explainHowToGetCourseRules(run),
+    'Both rules also apply to the labs that you graded into this folder earlier.',
+  ];
+}
+
+function explainHowToGetCourseRules({policy, policyFile}: ClassGrades['run']): string {
+  // Older journals have a policy without the name of its file.
+  const hasPolicy = policyFile !== undefined || digestOf(policy) !== digestOf(DEFAULT_POLICY);
+  if (!hasPolicy) {
+    return `To get both, copy ${pathForCaller(SHIPPED_POLICY)}, and name your copy with --policy.`;
+  }
+  const labs = policy.stepPoints ?? NEW_COURSE_STEP_POINTS;
+  return 'To get both, your policy file (--policy) needs these fields: ' +
+    `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}, "stepPoints": [${labs.join(', ')}]}`;
 }
 
 /** A gradebook may lack some students and labs, so it is not said to have the grades. */

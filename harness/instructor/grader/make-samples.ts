@@ -12,7 +12,7 @@ import {listFilesDeep} from '../../system/folder-entries';
 import {isFolder, rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
-import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../points/policy';
+import {DEFAULT_POLICY, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS} from '../points/policy';
 import type {Policy} from '../points/policy';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
@@ -43,8 +43,12 @@ function beyondLab(last: number): readonly string[] {
 /** The labs that somebody in the class has begun, as `--lab` names them. */
 export const SAMPLE_LABS: readonly string[] = ['1', '2', '3', '4', '5', '6', '7'];
 
-/** The samples get the safety cap of a new course, unless a policy is named. */
-export const SAMPLE_POLICY: Policy = {...DEFAULT_POLICY, safety: {labAtMost: NEW_COURSE_CAP}};
+/** The samples get the safety cap and the step points of a new course, unless a policy is named. */
+export const SAMPLE_POLICY: Policy = {
+  ...DEFAULT_POLICY,
+  safety: {labAtMost: NEW_COURSE_CAP},
+  stepPoints: NEW_COURSE_STEP_POINTS,
+};
 
 const LAST_LAB_DUE = 4;
 const FINISHED_SAMPLE = 'ines-all-labs';
