@@ -7,11 +7,14 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {definedFields} from '../../host/json';
+import {scorePart} from '../../scenario/points';
+import type {PartScore} from '../../scenario/points';
+import {groupedBy} from '../../system/grouped-by';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {withoutConfirmations} from '../points/confirmations';
 import {gradedExtras} from '../points/extras';
 import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {CappedPart, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import type {Capped, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import type {Attempt, LabAccount} from '../points/lab-account';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
@@ -28,6 +31,12 @@ const GRADER_FAILED =
   'the grader itself failed, which costs no points; your instructor has been told';
 const NOT_JUDGED = 'this test could not judge your code; your instructor has been told';
 
+/** The seen tests that are under one cap: those of a part, or of the whole lab. */
+interface SeenPart extends PartScore {
+  readonly letter: string;
+  readonly tests: readonly ScenarioGrade[];
+}
+
 /**
  * For a reader who shows every test it is given: a page, a file. A lab with tests that may not be
  * seen is shown without them and without their points.
@@ -36,7 +45,7 @@ const NOT_JUDGED = 'this test could not judge your code; your instructor has bee
 export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_END): Grade {
   const whole = revealed(grade, seen);
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
-  const labs = whole.labs.map(lab => seenOf(lab, seen));
+  const labs = whole.labs.map(lab => scoreSeenTests(lab, seen));
   const late = whole.late.map(one => {
     const seenPoints = labs.find(lab => lab.lab === one.lab)?.points ?? 0;
     // A share of all earned points would give away those of the unseen tests.
@@ -121,55 +130,63 @@ function withBroken(
   return {...lab, scenarios, ...broken.length === 0 ? {} : {safetyBroken: broken}};
 }
 
-/** As if there were no other tests, also where an unsafe lab earns only so much. */
-function seenOf(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
-  const scenarios = lab.scenarios.filter(one => seen.has(one.visibility));
-  if (scenarios.length === lab.scenarios.length) return lab;
-  const {capped, handIns: _ofAll, ...rest} = withBroken(lab, scenarios);
-  const caps = capsAmong(lab, scenarios);
-  const earned = capped === undefined ? sumOf(scenarios, 'points')
-    : sum(scenarios.map(worthIfPassed));
-  const points = roundPoints(earned - sum(caps.map(cap => cap.points - cap.atMost)));
-  const parts = caps.map(({part, points: before, atMost}) =>
-    ({part, points: roundPoints(before), atMost: roundPoints(atMost)}));
+/** Scores a lab as if it had no other tests, with its step points and its cap. */
+export function scoreSeenTests(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
+  const shown = lab.scenarios.filter(test => seen.has(test.visibility));
+  if (shown.length === lab.scenarios.length) return lab;
+  const {capped: _capped, stepGains: _gains, handIns: _handIns, ...rest} = withBroken(lab, shown);
+  // A cap without parts covers the whole lab.
+  const isByPart = lab.capped?.parts !== undefined;
+  const parts = [...groupedBy(lab.scenarios, ({part = ''}) => (isByPart ? part : ''))]
+    .map(([letter, tests]) => scoreSeenPart(lab, {letter, tests}, seen));
+  const scenarios = lab.capped === undefined ? shown : shown.map(test =>
+    withPointsUnderCap(test, parts.find(({tests}) => tests.includes(test))!));
+  const stepGains = parts.flatMap(part => part.stepGains)
+    .map(gain => ({...gain, points: exactPoints(gain.points), kept: exactPoints(gain.kept)}));
+  const points = roundPoints(sumOf(scenarios, 'points') + sumOf(stepGains, 'kept'));
+  const cappedParts = parts.filter(({earned, uncapped}) => earned < uncapped)
+    .map(part => ({part: part.letter, ...addUpCap([part])}));
+  const capped = {...addUpCap(parts), ...isByPart && {parts: cappedParts}};
   return {
-    ...rest, points, ownPoints: points, standInPoints: null,
-    pointsMost: roundPoints(sumOf(scenarios, 'pointsMost')),
-    ...caps.length === 0 ? {} : {
-      capped: {
-        points: roundPoints(earned), atMost: points, ...capped?.parts === undefined ? {} : {parts},
-      },
-    },
-    scenarios: capped === undefined ? scenarios : scenarios.map(one => {
-      const cap = caps.find(({part}) => isInPart(one, part, lab));
-      const factor = cap === undefined ? 1 : cap.atMost / cap.points;
-      return {...one, points: exactPoints(worthIfPassed(one) * factor)};
-    }),
+    ...rest, scenarios, points, ownPoints: points, standInPoints: null,
+    pointsMost: roundPoints(sumOf(shown, 'pointsMost')),
+    ...stepGains.length > 0 && {stepGains},
+    ...cappedParts.length > 0 && {capped},
   };
 }
 
-/** The caps that would take points if the lab had only these scenarios. Nothing is rounded. */
-function capsAmong(lab: LabGrade, scenarios: readonly ScenarioGrade[]): readonly CappedPart[] {
-  const {capped} = lab;
-  if (capped === undefined) return [];
-  const worthOf = (some: readonly ScenarioGrade[]): number => sumOf(some, 'pointsMost');
-  return (capped.parts ?? [{part: '', ...capped}]).flatMap(({part, atMost: ofAll}) => {
-    const all = lab.scenarios.filter(one => isInPart(one, part, lab));
-    const seen = all.filter(one => scenarios.includes(one));
-    const points = sum(seen.map(worthIfPassed));
-    const atMost = worthOf(seen) * ofAll / worthOf(all);
-    const isUnsafe = seen.some(({broke}) => broke !== undefined);
-    return isUnsafe && atMost < points ? [{part, points, atMost}] : [];
-  });
+/** Step points follow from all public tests of a part, so they are left out while one is unseen. */
+function scoreSeenPart(
+  {capped}: LabGrade, {letter, tests: all}: Pick<SeenPart, 'letter' | 'tests'>,
+  seen: ReadonlySet<Visibility>,
+): SeenPart {
+  const tests = all.filter(test => seen.has(test.visibility));
+  const partsWithoutSteps = new Set(all
+    .filter(test => test.step !== undefined && test.pointsMost > 0 && !seen.has(test.visibility))
+    .map(test => test.part));
+  const scored = tests.map(({pointsMost, verdict, broke, part, step}) => ({
+    points: pointsMost, verdict, part,
+    canLoseData: broke !== undefined,
+    step: partsWithoutSteps.has(part) ? undefined : step,
+  }));
+  const limit = capped?.parts === undefined
+    ? capped : capped.parts.find(({part}) => part === letter);
+  const cap = limit && limit.atMost / sumOf(all, 'pointsMost');
+  return {letter, tests, ...scorePart(scored, {cap})};
 }
 
-/** A cap without parts covers the whole lab. */
-function isInPart({part = ''}: ScenarioGrade, letter: string, {capped}: LabGrade): boolean {
-  return capped?.parts === undefined || part === letter;
+/** The cap takes step points first. The passed tests share what it leaves beside them. */
+function withPointsUnderCap(test: ScenarioGrade, {passed, earned}: PartScore): ScenarioGrade {
+  if (test.verdict !== 'passed') return test;
+  const factor = earned < passed ? earned / passed : 1;
+  return {...test, points: exactPoints(test.pointsMost * factor)};
 }
 
-function worthIfPassed({verdict, pointsMost}: ScenarioGrade): number {
-  return verdict === 'passed' ? pointsMost : 0;
+function addUpCap(parts: readonly PartScore[]): Capped {
+  return {
+    points: roundPoints(sumOf(parts, 'uncapped')),
+    atMost: roundPoints(sumOf(parts, 'earned')),
+  };
 }
 
 /** @param number of a hidden test, among the submission's. */

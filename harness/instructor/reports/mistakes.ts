@@ -3,15 +3,16 @@
  *
  * A mistake is a lab and a rule. So its id survives a regrade, and a comment can belong to it.
  * Promises: a student's mistakes follow from their own failures alone. The costs of a lab's
- * mistakes add up to the points that failures and the safety cap took.
+ * mistakes add up to the points that it would gain if they were all fixed.
  * Read next: rules/row.ts, which says how a title is worded; html/class/mistake-list.ts.
  */
 import {groupIntoProblems} from '../../report/problems';
 import type {Problem} from '../../report/problems';
 import {RULE_TABLE} from '../../rules/table';
 import {UNREADABLE} from '../../scenario/fault-watch';
+import {scorePart} from '../../scenario/points';
 import {groupedBy} from '../../system/grouped-by';
-import {roundPoints, sumOf} from '../points/grade';
+import {roundPoints} from '../points/grade';
 import type {Cause, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import {gradedForm} from '../points/safety';
 import {gradedSymptom} from './graded-problems';
@@ -34,7 +35,7 @@ export interface MadeMistake extends OwnMistake {
   readonly lab: LabGrade;
   /** True if it is the worst of the student's mistakes in this lab. */
   readonly isFirst: boolean;
-  /** The points that it cost, with its share of the safety cap. */
+  /** The points that fixing it adds once the worse ones are fixed, and its share of the cap. */
   readonly cost: number;
 }
 
@@ -119,16 +120,29 @@ export function findAnswered(
 
 function mistakesMadeIn(grade: Grade, lab: LabGrade): readonly MadeMistake[] {
   const mistakes = findMistakes(lab);
+  if (mistakes.length === 0) return [];
   const allFailures = mistakes.map(({failures}) => failures);
-  let pointsLeft = lab.pointsMost;
+  const fixed = new Set<ScenarioGrade>();
+  let uncapped = scoreWithoutCap(lab, fixed);
+  let ofCap = (lab.capped?.atMost ?? 0) - (lab.capped?.points ?? 0);
   return mistakes.map((mistake, position) => {
-    const ofCap = shareOfCap(lab, mistake.failures, allFailures);
     // A student's points are rounded, so exact costs would not add up to the class's loss.
-    const pointsBefore = roundPoints(pointsLeft);
-    pointsLeft -= sumOf(mistake.failures, 'pointsMost') + ofCap;
-    const cost = roundPoints(pointsBefore - roundPoints(pointsLeft));
+    const pointsBefore = roundPoints(uncapped + ofCap);
+    for (const test of mistake.failures) fixed.add(test);
+    uncapped = scoreWithoutCap(lab, fixed);
+    ofCap += shareOfCap(lab, mistake.failures, allFailures);
+    const cost = roundPoints(roundPoints(uncapped + ofCap) - pointsBefore);
     return {...mistake, grade, lab, cost, isFirst: position === 0};
   });
+}
+
+/** Under step points, a failed test may cost nothing, or more than it is worth. */
+function scoreWithoutCap({scenarios}: LabGrade, fixed: ReadonlySet<ScenarioGrade>): number {
+  const tests = scenarios.map(test => ({
+    points: test.pointsMost, part: test.part, step: test.step,
+    verdict: fixed.has(test) ? 'passed' : test.verdict,
+  }));
+  return scorePart(tests, {}).uncapped;
 }
 
 /** Public tests come first, because students can run them. Then the order is that of a test run. */

@@ -17,6 +17,7 @@ import {courseMoment, freeTime} from '../points/lateness';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
 import {refusalSentences} from './lab-states';
+import {listStepSentences} from './step-gains';
 
 /** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
 export const CLAIM_LENGTH_MAX = 1_100;
@@ -96,7 +97,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
     ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
     ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
-    ...labs.flatMap(capInWords),
+    ...labs.flatMap(lab => [...listStepSentences(lab), ...capInWords(lab)]),
     ...ownDueDates.map(date => dueDateInWords(date, grade)),
     ...adjustmentsInWords(withoutRubric(grade)),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],

@@ -15,6 +15,8 @@ import type {GradedExtra} from '../../points/extras';
 import type {Grade} from '../../points/grade';
 import {roundPoints, sumOf} from '../../points/grade';
 import {NOT_GRADED_YET, adjustmentsInWords, unfinishedLines} from '../remarks';
+import {listStepRows} from '../step-gains';
+import type {StepRow} from '../step-gains';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
@@ -94,6 +96,7 @@ function resultOf(
       message: unfinishedLines(feedback).join(' '),
     })],
     ...groups.map(group => testOf(group, textMost)),
+    ...feedback.labs.flatMap(listStepRows).map(stepTest),
     ...gradedExtras(feedback).map(extraTest),
   ];
   const all = [...tests, ...adjustments(feedback, groups)];
@@ -104,6 +107,13 @@ function resultOf(
       : feedback.pointsMost,
     tests: all,
   };
+}
+
+function stepTest({name, points, reason}: StepRow): ClassroomTest {
+  return test({
+    name: `${name}: ${points} points`, status: 'pass', score: points, message: reason,
+    test_code: reason,
+  });
 }
 
 function extraTest({title, points, pointsMost, result}: GradedExtra): ClassroomTest {
@@ -146,7 +156,8 @@ type Part = Pick<GradedExtra, 'points' | 'pointsMost'>;
 
 /** All that has points. */
 function partsOf(grade: Grade, groups: readonly ScenarioGroup[]): readonly Part[] {
-  return [...groups, ...gradedExtras(grade)];
+  const stepRows = grade.labs.flatMap(listStepRows).map(({points}) => ({points, pointsMost: 0}));
+  return [...groups, ...stepRows, ...gradedExtras(grade)];
 }
 
 function sum(parts: readonly Part[], key: keyof Part): number {

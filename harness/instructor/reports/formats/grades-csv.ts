@@ -13,6 +13,7 @@ import type {Grade, LabGrade, Student} from '../../points/grade';
 import {fileNamesOf} from '../html/file-names';
 import {refusalSentences} from '../lab-states';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
+import {listStepSentences} from '../step-gains';
 import {membersOf} from './match-students';
 import {plainCell} from './plain-text';
 import type {ReportMaker} from './report-maker';
@@ -54,6 +55,7 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
     ...grades.some(({refusals}) => refusals !== undefined) ? [REFUSALS] : [],
     ...grades.some(({comments}) => comments !== undefined) ? [COMMENTS] : [],
     ...grades.some(({sandbox}) => sandbox.wall !== undefined) ? WALL : [],
+    ...grades.some(hasStepGains) ? [STEP_POINTS] : [],
   ];
 }
 
@@ -109,6 +111,8 @@ const WALL: readonly Column[] = [
   ['sandbox secure', grade => (grade.sandbox.isSecure ? 'yes' : 'no'), 'even if held'],
 ];
 
+const STEP_POINTS: Column = ['step points', ({labs}) => labs.flatMap(listStepSentences).join(' ')];
+
 const STAFF_TEXTS = ['reasons', 'comments'];
 /** Excel cuts a cell off at 32,767 characters. */
 const STAFF_CELL_LENGTH_MAX = 32_000;
@@ -139,6 +143,10 @@ export function labsOf(grades: readonly Grade[]): readonly LabGrade[] {
 /** The grader has failed or left the work to another machine, so a 0 would be a wrong grade. */
 function awaitsGrading(grade: Grade): boolean {
   return grade.slips.length > 0 && settledPoints(grade) === undefined;
+}
+
+function hasStepGains({labs}: Grade): boolean {
+  return labs.some(({stepGains}) => stepGains !== undefined);
 }
 
 function countVerdicts({labs}: Grade, verdict: string): number {

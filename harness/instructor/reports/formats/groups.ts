@@ -4,14 +4,16 @@
  * A lab has some fifty to more than three hundred scenarios, many of them rows of one table, worth
  * a few hundredths of a point each. A group is what a student thinks of ("one vote a term"), and
  * fits on a page.
- * Promises: points are whole cents, and those of the groups add up to the lab's exactly; a group
- * that passed has all its points, but for a cent that no other group could take.
+ * Promises: points are whole cents. The groups and the step rows add up to the lab's exactly. A
+ * group that passed has all its points, except for a cent that no other group could give up. A
+ * group without a passed test has none.
  * Read next: gradescope/results.ts.
  */
 import {groupedBy} from '../../../system/grouped-by';
 import {sumOf} from '../../points/grade';
 import type {LabGrade, ScenarioGrade} from '../../points/grade';
 import {CLAIM_LENGTH_MAX} from '../remarks';
+import {listStepRows} from '../step-gains';
 import {oneLine, plainText} from './plain-text';
 
 export interface ScenarioGroup {
@@ -32,8 +34,9 @@ export function groupsOf(lab: LabGrade): readonly ScenarioGroup[] {
   const groups = groupedBy(lab.scenarios, ({part, section, group, isHidden, visibility}) =>
     JSON.stringify([part, section, group, isHidden, visibility]));
   const all = [...groups.values()];
-  const most = shareOut(lab.pointsMost, all.map(group => sumOf(group, 'pointsMost')));
-  const points = sharePoints(lab.points, all, most);
+  const worths = shareOut(lab.pointsMost, all.map(group => sumOf(group, 'pointsMost')));
+  const ofTests = lab.points - sumOf(listStepRows(lab), 'points');
+  const {points, most} = sharePoints(ofTests, all, worths);
   const counts = new Map<string, number>();
   return all.map((scenarios, position) => {
     const [first] = scenarios as [ScenarioGrade, ...ScenarioGrade[]];
@@ -66,26 +69,32 @@ function shareOut(total: number, weights: readonly number[]): readonly number[] 
 
 /** As shareOut, but none gets more than it is worth, and one that earned all gets all. */
 function sharePoints(
-  total: number, groups: readonly (readonly ScenarioGrade[])[], most: readonly number[],
-): readonly number[] {
-  const centsMost = most.map(one => Math.round(one * 100));
+  total: number, groups: readonly (readonly ScenarioGrade[])[], worths: readonly number[],
+): {readonly points: readonly number[]; readonly most: readonly number[]} {
+  const centsMost = worths.map(worth => Math.round(worth * 100));
   const earned = groups.map(group => sumOf(group, 'points') / (sumOf(group, 'pointsMost') || 1));
   const shares = earned.map((share, n) => Math.round(share * centsMost[n]!));
   // Cents go first to groups with a part of their points, then to the largest ones.
   const order = groups.map((_, n) => n).sort((a, b) =>
     Number(isPart(earned[b]!)) - Number(isPart(earned[a]!)) || centsMost[b]! - centsMost[a]! ||
     a - b);
+  const earning = order.filter(n => earned[n]! > 0);
   let left = Math.round(total * 100) - shares.reduce((all, share) => all + share, 0);
-  while (left !== 0 && order.length > 0) {
+  while (left !== 0 && earning.length > 0) {
     const step = Math.sign(left);
-    const movable = order.filter(n => (step > 0 ? shares[n]! < centsMost[n]! : shares[n]! > 0));
-    if (movable.length === 0) break;
+    const movable = earning.filter(n => (step > 0 ? shares[n]! < centsMost[n]! : shares[n]! > 0));
     for (const n of movable.slice(0, Math.abs(left))) {
       shares[n]! += step;
       left -= step;
     }
+    if (movable.length > 0) continue;
+    // The passed groups' worths were rounded down, so a failed group gives up a cent of its worth.
+    const giver = order.find(n => shares[n]! < centsMost[n]!);
+    if (step < 0 || giver === undefined) break;
+    centsMost[giver]! -= 1;
+    centsMost[earning[0]!]! += 1;
   }
-  return shares.map(share => share / 100);
+  return {points: shares.map(cents => cents / 100), most: centsMost.map(cents => cents / 100)};
 }
 
 function isPart(share: number): boolean {

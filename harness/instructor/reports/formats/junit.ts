@@ -14,6 +14,8 @@ import {sumOf} from '../../points/grade';
 import type {Grade, ScenarioGrade} from '../../points/grade';
 import {releasedOf} from '../feedback';
 import {unfinishedLines} from '../remarks';
+import {listStepRows} from '../step-gains';
+import type {StepRow} from '../step-gains';
 import {groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {fileNames, oneLine, plainText} from './plain-text';
@@ -47,6 +49,10 @@ interface Counts {
   readonly errors: number;
 }
 
+interface SuiteHead extends Omit<ScenarioGroup, 'scenarios' | 'isHidden' | 'hasPassed'> {
+  readonly counts: Counts;
+}
+
 /** Suites are written one submission at a time, since a class makes many megabytes. */
 export function junitOf(grades: readonly Grade[], options: JunitOptions): string {
   const {head, tail} = frameOf(grades);
@@ -54,11 +60,13 @@ export function junitOf(grades: readonly Grade[], options: JunitOptions): string
 }
 
 function frameOf(grades: readonly Grade[]): {readonly head: string; readonly tail: string} {
-  const counts = grades.flatMap(({labs}) => labs).map(({scenarios}) => countsOf(scenarios));
+  const labs = grades.flatMap(grade => grade.labs);
+  const counts = labs.map(({scenarios}) => countsOf(scenarios));
+  const stepRowCount = labs.flatMap(listStepRows).length;
   const refused = grades.filter(isIncomplete).length;
   const ungraded = grades.filter(hasSlipOutsideTests).length;
   const outer = newDocument().ele('testsuites', {
-    name: 'Flotilla', tests: sumOf(counts, 'tests') + refused + ungraded,
+    name: 'Flotilla', tests: sumOf(counts, 'tests') + stepRowCount + refused + ungraded,
     failures: sumOf(counts, 'failures') + refused, errors: sumOf(counts, 'errors') + ungraded,
   }).txt('\n\n').end();
   const [head, tail] = outer.replace('?><', '?>\n<').split('\n\n') as [string, string];
@@ -103,6 +111,7 @@ function suitesOf(grade: Grade, options: JunitOptions): string {
   if (isIncomplete(grade)) incompleteSuite(suites, grade);
   if (hasSlipOutsideTests(grade)) addSlipSuite(suites, grade);
   for (const group of grade.labs.flatMap(groupsOf)) suiteOf(suites, grade, {group, ...options});
+  for (const row of grade.labs.flatMap(listStepRows)) addStepSuite(suites, grade, row);
   return suites.end({prettyPrint: true, offset: 1});
 }
 
@@ -122,13 +131,19 @@ function addSlipSuite(suites: XMLBuilder, grade: Grade): void {
     .ele('error', {message: 'The grader could not finish this submission.', type: 'grader'});
 }
 
-function suiteOf(
-  suites: XMLBuilder, grade: Grade, {group, isWhole}: JunitOptions & {group: ScenarioGroup},
-): void {
-  const {lab, number, name, points, pointsMost, scenarios} = group;
+function addStepSuite(suites: XMLBuilder, grade: Grade, row: StepRow): void {
+  const {lab, part, reason} = row;
+  const number = `${lab.lab}${part}.steps`;
+  const counts = {tests: 1, failures: 0, errors: 0};
+  addSuiteWithPoints(suites, grade, {...row, number, pointsMost: 0, counts})
+    .ele('testcase', {name: line(reason), classname: classNamed(grade, `lab ${number}`)});
+}
+
+function addSuiteWithPoints(suites: XMLBuilder, grade: Grade, head: SuiteHead): XMLBuilder {
+  const {lab, number, name, points, pointsMost, counts} = head;
   const submission = line(grade.submission, 100);
   const suite = suites.ele('testsuite', {
-    name: `${submission}: ${line(name)}`, ...countsOf(scenarios), skipped: 0,
+    name: `${submission}: ${line(name)}`, ...counts, skipped: 0,
   });
   const properties = suite.ele('properties');
   const said = {
@@ -138,6 +153,14 @@ function suiteOf(
   for (const [key, value] of Object.entries(said)) {
     properties.ele('property', {name: key, value: line(String(value))});
   }
+  return suite;
+}
+
+function suiteOf(
+  suites: XMLBuilder, grade: Grade, {group, isWhole}: JunitOptions & {group: ScenarioGroup},
+): void {
+  const {number, scenarios} = group;
+  const suite = addSuiteWithPoints(suites, grade, {...group, counts: countsOf(scenarios)});
   for (const scenario of scenarios) {
     const testcase = suite.ele('testcase', {
       name: line(scenario.title),

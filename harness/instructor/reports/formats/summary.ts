@@ -17,6 +17,7 @@ import {
   CLAIM_LENGTH_MAX, NOT_GRADED_YET, SHARED_ONLY, adjustmentsInWords, checksumLines,
   commentInWords, findWorstProblem, remarksOn, suspectLabel, unfinishedLines, withoutRubric,
 } from '../remarks';
+import {listStepSentences} from '../step-gains';
 import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -56,7 +57,10 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
 
 /** Summarizes the part that a group shares, which has no total. */
 export function summarizeSharedPart(shared: Grade): string {
-  const notes = [...refusalSentences(shared), ...adjustmentsInWords(withoutRubric(shared))];
+  const notes = [
+    ...refusalSentences(shared), ...shared.labs.flatMap(listStepSentences),
+    ...adjustmentsInWords(withoutRubric(shared)),
+  ];
   return [
     SHARED_ONLY, '', ...pointsTable(shared), ...brokenLabLines(shared), ...whereToBegin(shared),
     ...notes.flatMap(note => ['', paragraph(note)]),

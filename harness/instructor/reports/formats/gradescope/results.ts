@@ -18,6 +18,7 @@ import {groupText, groupsOf} from '../groups';
 import type {ScenarioGroup} from '../groups';
 import {plainText, TEXT_MOST} from '../plain-text';
 import {summaryOf} from '../summary';
+import {listStepTests} from './step-tests';
 
 /** As Gradescope documents it; what is left out here takes its default there. */
 export interface GradescopeResults {
@@ -33,7 +34,7 @@ export interface GradescopeResults {
   readonly extra_data: Readonly<Record<string, string | number | boolean>>;
 }
 
-interface GradescopeTest {
+export interface GradescopeTest {
   /** The numbers of lab and group; Gradescope counts on where there is none. */
   readonly number?: string;
   readonly name: string;
@@ -62,6 +63,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
     stdout_visibility: 'hidden',
     tests: [
       ...testsThatFit(feedback.labs.flatMap(groupsOf)),
+      ...feedback.labs.flatMap(listStepTests),
       ...gradedExtras(feedback).map(extraTest),
     ],
     extra_data: {

@@ -10,6 +10,7 @@ import {freeTime} from '../../../points/lateness';
 import {labState} from '../../lab-states';
 import {isNotCompiling} from '../../mistakes';
 import type {MadeMistake} from '../../mistakes';
+import {listStepSentences} from '../../step-gains';
 import {nameOf, submissionsInWords} from '../class-view';
 import type {Entry} from '../class-view';
 import {FLAG_WORDS, flagTitle} from '../flags';
@@ -38,6 +39,7 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
     ...flagsInLab({flags: entry.settledFlags ?? []}, lab)
       .map(flag => `${flagTitle(flag)}, marked by hand`),
     ...unwritten(labs).map(([number, words]) => prefix(number) + words),
+    ...labs.flatMap(listStepSentences),
     ...grade.held === undefined ? [] : [`held back: ${brief(grade.held, 90)}`],
     ...grade.override === undefined ? [] : ['overridden by the instructor'],
     ...(grade.adjustments ?? []).filter(isMeant).map(({lab: number, points, reason}) =>

@@ -5,10 +5,11 @@
  * below 0. Whatever else than a test has moved the points is also told outside the fold.
  * Read next: total-tab.ts, which adds up the labs.
  */
-import {settledPoints} from '../../../points/grade';
+import {roundPoints, settledPoints, sumOf} from '../../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../../points/grade';
 import {datesInWords, daysInWords} from '../../../points/lateness';
 import {withoutRubric} from '../../remarks';
+import {listStepSentences} from '../../step-gains';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
 import {folded} from '../page';
@@ -16,7 +17,7 @@ import {staffNote} from '../prose';
 
 export function pointNotes(grade: Grade, lab: LabGrade): Content {
   const late = findLateness(grade, lab);
-  const sentences = capSentences(lab);
+  const sentences = [...listStepSentences(lab), ...capSentences(lab)];
   if (late !== undefined && late.points > 0) sentences.push(latenessInWords(late));
   return [
     sentences.map(sentence => html`<p class="quiet">${sentence}</p>`),
@@ -26,11 +27,16 @@ export function pointNotes(grade: Grade, lab: LabGrade): Content {
 }
 
 export function labArithmetic(grade: Grade, lab: LabGrade): Content {
-  const {capped, scenarios, points, pointsMost} = lab;
+  const {capped, scenarios, points, pointsMost, stepGains = []} = lab;
   const late = findLateness(grade, lab);
   const passedCount = scenarios.filter(({verdict}) => verdict === 'passed').length;
+  const gains = stepGains.map(gain => ({...gain, points: roundPoints(gain.points)}));
   const rows = [sumRow(`${passedCount} of ${countOf(scenarios.length, 'test')} passed`,
-    pointsText(capped?.points ?? points))];
+    pointsText((capped?.points ?? points) - sumOf(gains, 'points')))];
+  for (const gain of gains) {
+    const place = gain.part === undefined ? '' : ` of part ${lab.lab}${gain.part}`;
+    rows.push(sumRow(`Step points${place}`, signedText(gain.points)));
+  }
   if (capped !== undefined) {
     rows.push(sumRow('The limit for code that can lose data', signedText(points - capped.points)));
   }
@@ -61,11 +67,15 @@ function latenessInWords(late: Lateness): string {
   return `${daysInWords(late)} (${brief(datesInWords(late), 160)}).`;
 }
 
-function capSentences({lab, capped}: LabGrade): string[] {
+function capSentences({lab, capped, stepGains = []}: LabGrade): string[] {
   if (capped === undefined) return [];
-  return (capped.parts ?? [{...capped, part: ''}]).map(({part, points, atMost}) =>
-    `The code can lose data, so ${part === '' ? 'this lab' : `part ${lab}${part}`} earns at most ` +
-    `${pointsText(atMost)} points. The tests alone would give ${pointsText(points)}.`);
+  return (capped.parts ?? [{...capped, part: ''}]).map(({part, points, atMost}) => {
+    const place = part === '' ? 'this lab' : `part ${lab}${part}`;
+    const hasGain = stepGains.some(gain => part === '' || gain.part === part);
+    const source = hasGain ? 'The tests and the step points' : 'The tests alone';
+    return `The code can lose data, so ${place} earns at most ${pointsText(atMost)} points. ` +
+      `${source} would give ${pointsText(points)}.`;
+  });
 }
 
 function earlierLabsInWords({counted, ownPoints, standInPoints}: LabGrade): Content {

@@ -95,8 +95,15 @@ export function sharedPage(shared: Grade, setting: PageSetting): string {
 
 function unseenNotice(whole: Grade, seen: Grade): readonly Content[] {
   const points = roundPoints(sumOf(whole.labs, 'pointsMost') - sumOf(seen.labs, 'pointsMost'));
-  return points <= 0 ? [] : [html`<li>Tests that are not shown here are worth
-${pointsText(points)} further points. The points on this page are without them.</li>`];
+  if (points <= 0) return [];
+  const ofSteps = countTestsWithStep(seen) < countTestsWithStep(whole)
+    ? ' They also lack any step points that depend on those tests.' : '';
+  return [html`<li>Tests that are not shown here are worth
+${pointsText(points)} further points. The points on this page are without them.${ofSteps}</li>`];
+}
+
+function countTestsWithStep({labs}: Grade): number {
+  return labs.flatMap(lab => lab.scenarios).filter(({step}) => step !== undefined).length;
 }
 
 function gradeTabs(grade: Grade, reader: Reader, setting: PageSetting): readonly Tab[] {

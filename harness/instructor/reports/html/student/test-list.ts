@@ -25,11 +25,18 @@ export function testList(lab: LabGrade, setting: ListSetting): Content {
   const testsByPart = groupedBy(lab.scenarios, ({part = ''}) => part);
   const parts = [...testsByPart].map(([letter, tests]) => {
     const name = letter === '' ? 'Other tests' : `Part ${lab.lab}${letter}`;
-    const heading = testsByPart.size === 1 ? NOTHING : html`<p><b>${name}:</b> ${
-      pointsText(sumOf(tests, 'points'))} of ${pointsText(sumOf(tests, 'pointsMost'))}</p>`;
+    const heading = testsByPart.size === 1
+      ? NOTHING : html`<p><b>${name}:</b> ${partPointsInWords(lab, letter, tests)}</p>`;
     return html`${heading}${verdicts(lab, tests, setting)}`;
   });
   return folded(`All ${countOf(lab.scenarios.length, 'test')}`, parts);
+}
+
+function partPointsInWords(lab: LabGrade, letter: string, tests: readonly ScenarioGrade[]): string {
+  const ofSteps = lab.stepGains?.find(({part = ''}) => part === letter)?.kept ?? 0;
+  const points = pointsText(sumOf(tests, 'points') + ofSteps);
+  const score = `${points} of ${pointsText(sumOf(tests, 'pointsMost'))}`;
+  return ofSteps > 0 ? `${score}, including ${pointsText(ofSteps)} from step points` : score;
 }
 
 function verdicts(lab: LabGrade, tests: readonly ScenarioGrade[], setting: ListSetting): Content {

@@ -41,10 +41,10 @@ export function detailsTab(shared: Grade): Content {
 ${typeErrors(shared)}${shared.digest === '' ? NOTHING : gradedFiles(shared)}</div>`;
 }
 
-/** The labs' tabs tell of caps, adjustments and comments, and refusals are above all tabs. */
+/** The labs' tabs tell of step points, caps, adjustments and comments. Refusals are above them. */
 function listRemarks({adjustments: _adjustments, comments: _comments, ...grade}: Grade): string[] {
   const refusals = refusalSentences(grade);
-  const labs = grade.labs.map(({capped: _capped, ...lab}) => lab);
+  const labs = grade.labs.map(({capped: _capped, stepGains: _gains, ...lab}) => lab);
   return remarksOn({...grade, labs}).filter(line => !refusals.includes(line));
 }
 

@@ -1,0 +1,211 @@
+/** Every report has the same points for a lab with step points, and says where they come from. */
+import {expect} from 'chai';
+import {parse} from 'csv-parse/sync';
+import fc from 'fast-check';
+import type {LabFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
+import {roundPoints, sumOf} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy, Visibility} from '../../../../harness/instructor/points/policy';
+import {labGrade} from '../../../../harness/instructor/points/settle-lab';
+import {feedbackOf, revealed} from '../../../../harness/instructor/reports/feedback';
+import {classroomResult} from '../../../../harness/instructor/reports/formats/classroom';
+import {gradesCsv} from '../../../../harness/instructor/reports/formats/grades-csv';
+import {gradescopeResults} from '../../../../harness/instructor/reports/formats/gradescope/results';
+import {groupsOf} from '../../../../harness/instructor/reports/formats/groups';
+import {resultJson} from '../../../../harness/instructor/reports/formats/json-files';
+import {junitOf} from '../../../../harness/instructor/reports/formats/junit';
+import {
+  summarizeSharedPart, summaryOf,
+} from '../../../../harness/instructor/reports/formats/summary';
+import {rankClassMistakes} from '../../../../harness/instructor/reports/mistakes';
+import {foundLab, foundScenario, madeGrade} from '../run/made-grades';
+import {context} from './formats/example-grades';
+import {problemsOf} from './formats/grade-schema';
+import {pagesOf, textOf} from './html/made-pages';
+
+const POLICY: Policy = {...DEFAULT_POLICY, safety: {labAtMost: 0.7}, stepPoints: [3, 7]};
+
+const PASSED = {verdict: 'passed'} as const;
+const FAILED = {verdict: 'failed', rule: 'slip'} as const;
+const UNSAFE = {verdict: 'failed', rule: 'loss', broke: ['one-vote']} as const;
+const UNWRITTEN = {verdict: 'not written'} as const;
+
+/** Of 10 points, the hidden tests have 2. Each of the four steps is worth 2 step points. */
+const TESTS = {
+  a1: {step: 2, weight: 0.25}, a2: {step: 2, weight: 0.25},
+  b1: {step: 3, weight: 0.25}, b2: {step: 3, weight: 0.25},
+  c1: {step: 4, weight: 0.25}, c2: {step: 4, weight: 0.25},
+  d1: {step: 5, weight: 3.25}, d2: {step: 5, weight: 3.25},
+  h1: {isHidden: true, weight: 1}, h2: {isHidden: true, weight: 1},
+};
+type TestName = keyof typeof TESTS;
+type Results = Partial<Record<TestName, Partial<ScenarioFound>>>;
+
+const TWO_STEPS: Results = {c1: UNWRITTEN, c2: UNWRITTEN, d1: UNWRITTEN, d2: UNWRITTEN};
+const UNFINISHED: Results = {...TWO_STEPS, h1: UNWRITTEN, h2: UNWRITTEN};
+/** The tests earn 6.75 and the steps add 1.25, of which the cap leaves 0.25. */
+const CAPPED: Results = {d2: UNSAFE};
+const REASON = 'Step points add 3 to lab 3, for steps 2 and 3.';
+
+/** A test passes unless it has a result. */
+function listTests(results: Results, part?: string): readonly ScenarioFound[] {
+  return Object.entries(TESTS).map(([name, test]) => foundScenario({
+    name: `${part ?? ''}${name}`, group: name, ...test, ...part !== undefined && {part},
+    ...results[name as TestName],
+  }));
+}
+
+function gradeOf(found: LabFound, unseen: Readonly<Record<string, Visibility>> = {}): Grade {
+  const lab = labGrade(found, POLICY);
+  const scenarios = lab.scenarios
+    .map(test => ({...test, visibility: unseen[test.name] ?? 'visible', reveal: 'full' as const}));
+  return madeGrade('kim', {labs: [{...lab, scenarios}], digest: 'a'.repeat(64)});
+}
+
+function lab3(results: Results, unseen?: Partial<Record<TestName, Visibility>>): Grade {
+  const weights = {public: 8, hidden: 2};
+  return gradeOf(foundLab(3, 10, {weights, scenarios: listTests(results)}), unseen);
+}
+
+function pageText(grade: Grade, file: string): string {
+  return textOf(String(pagesOf([grade]).get(file)));
+}
+
+describe('step points in reports', () => {
+  const grade = lab3(UNFINISHED);
+
+  it('have one line in the text feedback, and in a group\'s', () => {
+    expect(summaryOf(grade, {showsTotal: true})).to.include('4 of 10 points').and.include(REASON);
+    expect(summarizeSharedPart(grade)).to.include(REASON);
+  });
+
+  it('have one line on the student\'s page, and on the class page', () => {
+    expect(pageText(grade, 'feedback/kim.html').split(REASON)).to.have.length(2);
+    expect(pageText(grade, 'report/index.html')).to.include(REASON);
+  });
+
+  it('are a row of the page\'s arithmetic, before the cap', () => {
+    expect(pageText(grade, 'feedback/kim.html'))
+      .to.include('4 of 10 tests passed 1 Step points +3 Lab 3 4 of 10');
+    expect(pageText(lab3(CAPPED), 'feedback/kim.html'))
+      .to.include('passed 6.75 Step points +1.25 The limit for code that can lose data −1 Lab 3 7')
+      .and.include('The tests and the step points would give 8.');
+  });
+
+  it('are in the note of totals.csv, and in the last column of grades.csv', () => {
+    const files = gradesCsv.write([grade], context());
+    const rowsOf = (file: string): string[][] => parse(String(files.get(file)));
+    expect(rowsOf('totals.csv')[1]!.slice(-2)).to.deep.equal(['4', REASON]);
+    expect(rowsOf('grades.csv').map(row => row.at(-1))).to.deep.equal(['step points', REASON]);
+  });
+
+  it('are in the JSON result, as its schema says', () => {
+    const result = JSON.parse(resultJson(grade)) as Grade;
+    expect(problemsOf(result)).to.deep.equal([]);
+    expect(result.labs[0]!.stepGains).to.deep.equal([{points: 3, kept: 3, steps: [2, 3]}]);
+  });
+
+  it('are a test of their own on Gradescope, on Classroom and in JUnit', () => {
+    expect(gradescopeResults(grade).tests.at(-1))
+      .to.include({name: 'Lab 3 · step points', score: 3, max_score: 0, output: REASON});
+    expect(classroomResult(grade).tests.at(-1)).to.include({score: 3, message: REASON});
+    expect(junitOf([grade], {isWhole: false}))
+      .to.include('<testsuites name="Flotilla" tests="11"')
+      .and.include(`<testcase name="${REASON}"`);
+  });
+});
+
+describe('step points beside tests that are not shown', () => {
+  const UNSEEN = {h1: 'hidden', h2: 'hidden'} as const;
+
+  it('stay in the feedback, under a cap on the shown tests', () => {
+    expect(feedbackOf(lab3(CAPPED, UNSEEN)).labs[0]).to.deep.include({
+      points: 5.6, pointsMost: 8, capped: {points: 6, atMost: 5.6},
+      stepGains: [{points: 1.25, kept: 0.85, steps: [2, 3, 4]}],
+    });
+  });
+
+  it('do not give away that an unseen test has brought the cap', () => {
+    const capped = lab3({d2: FAILED, h1: {...UNSAFE, weight: 0.1}, h2: {weight: 1.9}}, UNSEEN);
+    const safe = lab3({d2: FAILED, h1: {weight: 0.1}, h2: {weight: 1.9}}, UNSEEN);
+    expect(capped.total).to.equal(7);
+    expect(feedbackOf(capped)).to.deep.equal(feedbackOf(safe));
+    const [shown, correction] = gradescopeResults(revealed(capped)).tests.slice(-2);
+    expect(shown).to.deep.equal(gradescopeResults(revealed(safe)).tests.at(-1));
+    expect(correction).to.include({score: -0.9, visibility: 'hidden'});
+  });
+
+  it('are left out while a public test is not shown', () => {
+    const grade = lab3(UNFINISHED, {a1: 'hidden'});
+    expect(feedbackOf(grade).total).to.equal(0.75);
+    expect(pageText(grade, 'feedback/kim.html'))
+      .to.include('lack any step points').and.not.include('Step points add');
+    expect(gradescopeResults(lab3(UNFINISHED, {a1: 'after_due_date'})).tests.at(-1))
+      .to.include({score: 3, visibility: 'after_due_date'});
+  });
+});
+
+describe('the cost of a mistake under step points', () => {
+  const costsIn = (results: Results): readonly number[] =>
+    rankClassMistakes([lab3(results)], 3).map(({cost}) => cost);
+
+  it('is more than its test is worth, if it spoils a step', () => {
+    expect(costsIn({...UNFINISHED, a1: FAILED})).to.deep.equal([2]);
+  });
+
+  it('is nothing, if the step would earn nothing anyway', () => {
+    expect(costsIn({...UNFINISHED, c1: FAILED})).to.deep.equal([0]);
+  });
+});
+
+describe('any lab 7 with step points, the cap and stand-ins', () => {
+  const result = fc.constantFrom<Partial<ScenarioFound>>(
+    PASSED, PASSED, PASSED, PASSED, FAILED, UNSAFE, UNWRITTEN,
+    {...FAILED, stoodIn: {...PASSED, seedsRun: 1, seedsPassed: 1}});
+  const results = fc.record(Object.fromEntries(Object.keys(TESTS).map(name => [name, result])));
+  const visibility = fc.constantFrom<Visibility>('visible', 'after_due_date', 'hidden');
+  const unseen = fc.dictionary(fc.constantFrom('aa1', 'ah1', 'ah2', 'bh1'), visibility);
+  const worth = fc.integer({min: 7, max: 30});
+  const anyGrade = fc.tuple(results, results, unseen, worth).map(([a, b, visibilities, points]) =>
+    gradeOf(foundLab(7, points, {
+      pointsMost: points, weights: {public: 16, hidden: 4}, isByPart: true, standIns: 'judged',
+      scenarios: [...listTests(a, 'a'), ...listTests(b, 'b')],
+    }), visibilities));
+  const grades = fc.sample(anyGrade, {seed: 1, numRuns: 60});
+
+  it('has rows that add up to its points, and to its maximum', () => {
+    expect(grades.filter(({labs}) => labs[0]!.stepGains && labs[0]!.capped)).to.not.have.length(0);
+    for (const grade of [...grades, ...grades.map(whole => feedbackOf(whole))]) {
+      const {tests} = gradescopeResults(grade);
+      expect(roundPoints(sumOf(tests, 'score'))).to.equal(grade.total);
+      expect(roundPoints(sumOf(tests, 'max_score'))).to.equal(grade.pointsMost);
+      const ofClassroom = classroomResult(grade).tests;
+      expect(roundPoints(sumOf(ofClassroom, 'score'))).to.equal(grade.total);
+      expect(ofClassroom.at(-1)!.name).to.not.include('What else counts');
+    }
+  });
+
+  it('has JUnit suites that add up to its points', () => {
+    for (const grade of grades.slice(0, 20)) {
+      const matches = junitOf([grade], {isWhole: false}).matchAll(/"points" value="(.*?)"/g);
+      const suites = [...matches].map(([, points]) => ({points: Number(points)}));
+      expect(roundPoints(sumOf(suites, 'points'))).to.equal(grade.total);
+    }
+  });
+
+  it('gives a failed test no cent, and no test more than it is worth', () => {
+    for (const group of grades.flatMap(({labs}) => groupsOf(labs[0]!))) {
+      expect(group.points).to.be.at.most(group.hasPassed ? group.pointsMost : 0);
+    }
+  });
+
+  it('has mistakes whose costs add up to what fixing them all would gain', () => {
+    fc.assert(fc.property(results, own => {
+      const fixed = Object.entries(own).filter(([, {verdict}]) => verdict !== 'failed');
+      const grade = lab3(own);
+      const gain = lab3(Object.fromEntries(fixed)).total - grade.total;
+      expect(sumOf(rankClassMistakes([grade], 3), 'cost')).to.be.closeTo(gain, 1e-6);
+    }), {seed: 1});
+  });
+});
