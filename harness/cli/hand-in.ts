@@ -22,6 +22,7 @@ import {ProgressStore} from '../runner/progress-store';
 import {isCourseCopy, percent} from '../scenario/course';
 import {allLabs, findGraded, usualLabs} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
+import {stepGainInWords} from '../scenario/step-point-words';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
@@ -73,7 +74,8 @@ export async function handInCommand(
   const notLoaded: ScenarioResult[] = [];
   const typeErrors = await countHomePoints(texts, labs, lab => {
     notLoaded.push(...lab.notLoaded ?? []);
-    const reasons = lab.notRun?.split('\n').map(line => `    ${line}`) ?? [];
+    const gains = lab.stepGains?.map(gain => stepGainInWords(lab.named.lab.number, gain)) ?? [];
+    const reasons = [...gains, ...lab.notRun?.split('\n') ?? []].map(line => `    ${line}`);
     const lines = describeUncountedProgram(lab, subject);
     print(...lines ?? [`  ${pointsLine(lab, subject)}`, ...reasons]);
   });

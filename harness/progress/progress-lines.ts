@@ -5,6 +5,7 @@
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {stepGainInWords} from '../scenario/step-point-words';
 import {testCommandHere} from '../system/npm-test';
 import {alignColumns, counted, wrap} from '../world/text-layout';
 import type {FinaleSetting} from './finale-lines';
@@ -60,6 +61,7 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   let row = `${unitWord(standing).padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
   const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
+  if (standing.stepGain) notes.push(stepGainInWords(unit.lab.number, standing.stepGain));
   if (standing.isCapped) notes.push('capped by your course, because this code can lose data');
   if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
     notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);

@@ -5,6 +5,8 @@
  */
 import type {NotWrittenYet} from '../scenario/outcome';
 import {addPoints, roundPoints, scorePart} from '../scenario/points';
+import type {ScoredTest, StepGain} from '../scenario/points';
+import {findStepOfTitle} from '../scenario/test-step';
 import {groupedBy} from '../system/grouped-by';
 import {filesChangedSince, findNewestRun, listChangesForTest} from './records';
 import type {DigestsByFile, RunNumber, TestRecord, UnitRecord} from './records';
@@ -47,6 +49,8 @@ export interface Standing extends Tally {
   readonly order: RunNumber;
   readonly points: number;
   readonly pointsMax: number;
+  /** Present if step points add to the sum of the passed tests. */
+  readonly stepGain: StepGain | undefined;
   /** True if the course's cap has taken points. */
   readonly isCapped: boolean;
   readonly steps: readonly (Tally & {readonly step: Step})[];
@@ -82,7 +86,7 @@ export function standingOf(
   const outdatedTests = review.outdatedTests
     .filter(test => !postponedSteps.some(({number}) => number === test.stepNumber));
   const tally = tallyOf(tests);
-  const {earned, uncapped} = scorePart(tests, {cap: unit.cap});
+  const {earned, uncapped, stepGains} = scorePart(withScoredSteps(unit, tests), {cap: unit.cap});
   const steps = unit.steps.map(step =>
     ({step, ...tallyOf(tests.filter(test => test.stepNumber === step.number))}));
   const ranTests =
@@ -95,12 +99,23 @@ export function standingOf(
     state: tally.state === 'done' && record?.hasTypeErrors ? 'begun' : tally.state,
     order: record?.order ?? 0,
     points: roundPoints(earned),
+    stepGain: stepGains[0],
     isCapped: earned < uncapped,
     pointsMax: sumPoints(record?.tests ?? [unit]),
     changedFiles: [...new Set(ranTests.flatMap(test => test.changedFiles))],
     editedFiles: record ? filesChangedSince(record, findNewestRun(record), filesNow) : [],
     stepsLeftOpen: listStepsLeftOpen(unit, steps),
   };
+}
+
+/** A test counts with its last verdict, as in the sum, even if it is outdated or postponed. */
+function withScoredSteps(
+  {lab, part, hasStepPoints}: Unit, tests: readonly TestRecord[],
+): readonly ScoredTest[] {
+  if (hasStepPoints !== true) return tests;
+  const table = (part ?? lab).testsByStep;
+  return tests.map(test =>
+    ({...test, part: part?.letter, step: findStepOfTitle(table, test.title)}));
 }
 
 function listCurrentTests(

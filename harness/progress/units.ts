@@ -6,6 +6,7 @@
  */
 import type {Course} from '../scenario/course';
 import type {Lab, LabPart} from '../scenario/labs';
+import {listNamingSteps} from '../scenario/test-step';
 import {readTestCommand} from './command-reader';
 
 /** A line of this form always gives tests to its step, as in every release. */
@@ -34,6 +35,7 @@ export interface Unit {
   readonly due: string | undefined;
   /** The course's safety cap, as a share of the unit's points. */
   readonly cap?: number | undefined;
+  readonly hasStepPoints?: true;
   /** In a course, the graded labs are the core. */
   readonly kind: 'warm-up' | 'core' | 'elective';
   readonly steps: readonly Step[];
@@ -56,6 +58,7 @@ export function unitsOf(
       points: part ? labPoints * part.points / lab.points : labPoints,
       due: course[lab.number]?.due,
       cap: course[lab.number]?.cap,
+      ...course[lab.number]?.hasStepPoints && {hasStepPoints: true},
       steps: stepsIn(readPage(page), {id, lab}, (part ?? lab).testsByStep),
     };
   }));
@@ -144,8 +147,8 @@ function stepOf({lab, part, steps}: Unit, title: string): number | undefined {
   const named = /direct tests of step (\d+) /.exec(title);
   if (named !== null) return Number(named[1]);
   const isInTitle = (text: string): boolean => text !== '' && title.includes(text);
-  const stated = (part ?? lab).testsByStep;
-  const step = steps.findLast(({number}) => stated?.[number]?.some(isInTitle)) ??
+  const stated = listNamingSteps((part ?? lab).testsByStep, title);
+  const step = steps.findLast(({number}) => stated.includes(number)) ??
     steps.find(({greps}) => greps.some(isInTitle)) ??
     steps.find(({greps}) => greps.includes('')) ??
     steps.findLast(({greps}) => greps.length > 0);

@@ -3,11 +3,12 @@
  *
  * Read next: report-ending.ts, which places these lines.
  */
-import {pointsAtHome} from '../scenario/home-score';
+import {listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
 import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
+import {stepGainInWords} from '../scenario/step-point-words';
 import {groupedBy} from '../system/grouped-by';
 import {alignColumns} from '../world/text-layout';
 import type {PlainTest} from './plain-test';
@@ -22,7 +23,7 @@ export function pointLines(
   const labs = new Map<string, {got: number; of: number; isElective: boolean}>();
   const scenarios: readonly (NotRun | ScenarioResult)[] = [...results, ...notRun];
   for (const [heading, tests] of groupedBy(scenarios.filter(test => !test.isHidden), headingOf)) {
-    const got = pointsAtHome(tests.filter(test => 'verdict' in test));
+    const got = pointsAtHome(tests);
     labs.set(heading, {got, of: addPoints(tests), isElective: electives.has(tests[0]!.lab)});
   }
   const rows = [...labs].filter(([, {of}]) => of > 0);
@@ -40,6 +41,10 @@ export function pointLines(
   return [...alignColumns(rows.map(([lab, {got, of}]) => (
     [lab, points(got), 'of', points(of)]
   )), ['left', 'right', 'left', 'right']), total];
+}
+
+export function stepGainLines(tests: readonly (ScenarioResult | NotRun)[]): readonly string[] {
+  return listStepGainsAtHome(tests).map(gain => stepGainInWords(gain.lab, gain));
 }
 
 /** Full points beside a failure would look like a mistake. */

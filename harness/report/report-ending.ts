@@ -12,7 +12,7 @@ import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy, USUAL_TERMINAL_ROWS} from './look';
 import type {PlainTest} from './plain-test';
-import {pointLines} from './point-lines';
+import {pointLines, stepGainLines} from './point-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {QuotingLook} from './report-quotes';
 import type {ScreenRoom} from './screen-sections';
@@ -379,11 +379,13 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   }
   const withoutVerdict = [...notRun, ...ending.unreached?.scenarios ?? [], ...postponed];
   const earned = hasBailed(ending) ? [] : pointLines(results, withoutVerdict, plainTests);
+  const gains = hasBailed(ending) ? [] : stepGainLines([...results, ...withoutVerdict]);
+  const reasons = [...gains, ...courseCapLines(results)];
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.
   const dates = courseLines([...new Set(labs)]).slice(0, isFitted ? 1 : undefined);
   return [
-    ...[...ending.hasLabLines ? earned.slice(-1) : earned, ...courseCapLines(results), ...dates]
+    ...[...ending.hasLabLines ? earned.slice(-1) : earned, ...reasons, ...dates]
       .map(line => tidy(line, ending.options)),
     ...end.tookMs === undefined ? [] : [`Took ${(end.tookMs / 1000).toFixed(1)} s`],
     ...counts,

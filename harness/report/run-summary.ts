@@ -48,7 +48,7 @@ export function labLine(
   if (postponed.length > 0) text += `, ${postponed.length} postponed`;
   const pointsMax = pointsOf([...tests, ...postponed]);
   if (tests[0]!.isHidden !== true && pointsMax > 0 && !hasBailed) {
-    const earned = roundPoints(pointsAtHome(tests.filter(test => 'verdict' in test)));
+    const earned = roundPoints(pointsAtHome([...tests, ...postponed]));
     text += `   ${earned} of ${pointsMax} points`;
   }
   return {hasPassed: passed.length === tests.length, text};

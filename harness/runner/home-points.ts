@@ -15,14 +15,15 @@ import {capInCourse} from '../scenario/course';
 import {buildProgram} from '../programs/home-build';
 import {startProgramHost} from '../programs/home-program';
 import {gradedLanguage} from '../programs/own-language';
-import {canLoseData, pointsAtHome} from '../scenario/home-score';
+import {canLoseData, listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
 import type {NamedLab} from '../scenario/labs';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {roundPoints} from '../scenario/points';
+import type {StepGain} from '../scenario/points';
 import {registry} from '../scenario/registry';
 import {RepeatedLoop} from '../scenario/repeated-loop';
-import {resultOf} from '../scenario/results';
+import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {checkTypes} from '../scenario/type-check';
 import type {GradedTexts} from '../submission/checksum';
@@ -37,6 +38,7 @@ export interface LabPoints {
   readonly named: NamedLab;
   readonly points: number;
   readonly pointsMost: number;
+  readonly stepGains?: readonly StepGain[];
   readonly failed: number;
   readonly notWritten: number;
   /** The course's cap, if a rule that protects data is broken. */
@@ -123,10 +125,13 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
     if (result.verdict === 'failed') failed++;
     if (result.verdict === 'not written') notWritten++;
   }
+  const skipped = all.slice(results.length).map(describeScenario);
+  const chosen = [...results, ...skipped];
   return {
     named, failed, notWritten,
     notLoaded: results.filter(({shown}) => failedToLoad(shown)),
-    points: roundPoints(pointsAtHome(results)),
+    points: roundPoints(pointsAtHome(chosen)),
+    stepGains: listStepGainsAtHome(chosen),
     pointsMost: sumPoints(all),
     cap: results.some(canLoseData) ? capInCourse(named.lab.number) : undefined,
     loop: loops.placeIn(named.lab.number),

@@ -11,7 +11,7 @@ import {findLab} from './labs';
 import {headingOf} from './outcome';
 import type {LabName, ScenarioResult} from './outcome';
 import {addPoints, scorePart} from './points';
-import type {PartScore, ScoredTest} from './points';
+import type {PartScore, ScoredTest, StepGain} from './points';
 import {registry} from './registry';
 import {findStepOfTest} from './test-step';
 
@@ -19,6 +19,8 @@ import {findStepOfTest} from './test-step';
 interface SkippedTest extends LabName {
   readonly points: number;
 }
+
+type ChosenTest = ScenarioResult | SkippedTest;
 
 export function canLoseData({shown: {failure}}: ScenarioResult): boolean {
   if (failure === undefined) return false;
@@ -28,14 +30,20 @@ export function canLoseData({shown: {failure}}: ScenarioResult): boolean {
 }
 
 /** The tests may be of several labs, and only some of theirs. The sum is not rounded. */
-export function pointsAtHome(
-  tests: readonly (ScenarioResult | SkippedTest)[], course?: Course,
-): number {
+export function pointsAtHome(tests: readonly ChosenTest[], course?: Course): number {
   let sum = 0;
   for (const ofPart of groupedBy(tests, headingOf).values()) {
     sum += scorePartAtHome(ofPart, course).earned;
   }
   return sum;
+}
+
+export function listStepGainsAtHome(
+  tests: readonly ChosenTest[], course?: Course,
+): readonly (StepGain & {readonly lab: number})[] {
+  const withSteps = tests.filter(({lab}) => hasStepPoints(lab, course));
+  return [...groupedBy(withSteps, headingOf).values()].flatMap(ofPart =>
+    scorePartAtHome(ofPart, course).stepGains.map(gain => ({...gain, lab: ofPart[0]!.lab})));
 }
 
 /**
@@ -44,34 +52,29 @@ export function pointsAtHome(
  *
  * @param chosen has at least one test, and all are of the same lab or part.
  */
-export function scorePartAtHome(
-  chosen: readonly (ScenarioResult | SkippedTest)[], course?: Course,
-): PartScore {
+function scorePartAtHome(chosen: readonly ChosenTest[], course?: Course): PartScore {
   const name = chosen[0]!;
   const results = chosen.filter(test => 'verdict' in test);
   const cap = capInCourse(name.lab, course);
   const rules = cap === undefined ? {} : {cap, worth: addPoints(listTestsOfPart(name))};
-  const countsSteps = hasStepPoints(name.lab, course) && name.isHidden !== true &&
-    countGraded(chosen) === countGraded(listTestsOfPart(name));
-  if (!countsSteps) return scorePart(results.map(toScoredTest), rules);
+  const scored = new Map(results.map(result => [result.name, toScoredTest(result)]));
+  const hasSteps = hasStepPoints(name.lab, course) && name.isHidden !== true;
+  const graded = hasSteps ? listTestsOfPart(name).filter(({points}) => points > 0) : [];
+  const notRun = graded.filter(test => !scored.has(test.name));
+  const skipped = chosen.filter(test => !('verdict' in test) && test.points > 0);
+  if (!hasSteps || notRun.length > skipped.length) {
+    return scorePart(results.map(toScoredTest), rules);
+  }
   const lab = findLab(String(name.lab));
-  const tests = listTestsOfPart(name).map((test): ScoredTest => {
-    const result = results.find(candidate => candidate.name === test.name);
-    return {
-      points: test.points, part: test.part, step: findStepOfTest(lab, test),
-      ...result && toScoredTest(result),
-    };
-  });
-  const pointless = results.filter(result => result.points === 0).map(toScoredTest);
-  return scorePart([...tests, ...pointless], rules);
+  for (const test of graded) {
+    const result = scored.get(test.name) ?? {points: test.points};
+    scored.set(test.name, {...result, part: test.part, step: findStepOfTest(lab, test)});
+  }
+  return scorePart([...scored.values()], rules);
 }
 
 function toScoredTest(result: ScenarioResult): ScoredTest {
   return {points: result.points, verdict: result.verdict, canLoseData: canLoseData(result)};
-}
-
-function countGraded(tests: readonly {readonly points: number}[]): number {
-  return tests.filter(({points}) => points > 0).length;
 }
 
 function listTestsOfPart({lab, part}: LabName): readonly ScenarioDefinition[] {

@@ -7,18 +7,21 @@
 import {roundPoints} from './points';
 import type {StepGain} from './points';
 
-export const STEP_POINTS_RULE = 'Each step with graded tests is worth an equal share of step ' +
-  'points, from nothing at half of its tests\' points to the whole share when they all pass. ' +
-  'You get the step points in place of the sum of your public tests, if they are more.';
+export function stepRuleInWords(labs: readonly number[]): string {
+  return `In ${nameNumbers('lab', labs)}, each step with graded tests is worth an equal share of ` +
+    '*step points*: nothing at half of its tests\' points, and the whole share when they all ' +
+    'pass. Your public tests earn their sum or your step points, whichever is more.';
+}
 
 /** 'Step points add 4.65 to lab 3, for steps 3, 4 and 5.' */
 export function stepGainInWords(lab: number, {part = '', points, kept, steps}: StepGain): string {
   const added = roundPoints(points);
   const when = roundPoints(kept) < added ? ' before the cap' : '';
-  return `Step points add ${added} to lab ${lab}${part}${when}, for ${nameSteps(steps)}.`;
+  return `Step points add ${added} to lab ${lab}${part}${when}, for ${nameNumbers('step', steps)}.`;
 }
 
-function nameSteps(steps: readonly number[]): string {
-  if (steps.length === 1) return `step ${steps[0]}`;
-  return `steps ${steps.slice(0, -1).join(', ')} and ${steps.at(-1)}`;
+/** 'lab 3', 'labs 3, 4 and 5'. */
+export function nameNumbers(noun: string, numbers: readonly number[]): string {
+  if (numbers.length === 1) return `${noun} ${numbers[0]}`;
+  return `${noun}s ${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`;
 }

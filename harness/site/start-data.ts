@@ -5,6 +5,7 @@
  */
 import type {CopyFiles} from '../instructor/handout/copy-files';
 import {SKELETON} from '../instructor/handout/next-release';
+import {scoringOf} from '../instructor/handout/choice';
 import {kitBuild} from '../parts/build';
 import {allRecordings} from '../tutor/play/recordings';
 import {stepTextsIn, unitsOf} from '../progress/units';
@@ -23,7 +24,8 @@ import {findMentionsByStep} from './step-mentions';
 /** @throws WrongUse */
 export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'firstPage'>> {
   const {title, files, choice} = copy;
-  const units = unitsOf([warmUp, ...choice.labs], page => String(files.get(page)), choice.course);
+  const readPage = (page: string): string => String(files.get(page));
+  const units = unitsOf([warmUp, ...choice.labs], readPage, scoringOf(choice));
   const siteUnits = units.filter(runsInBrowser).map(unit => toSiteUnit(unit, copy));
   if (siteUnits.every(unit => unit.kind === 'warm-up')) {
     throw new WrongUse('none of these labs runs in a browser: a site needs one of labs 1 to 7');

@@ -48,7 +48,9 @@ export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
 /** Copies of earlier kits did not record their options, so their files have to show them. */
 export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>): Choice {
   const textOf = (file: string): string => files.get(file)?.toString('utf8') ?? '';
-  const {course, handout} = readCopyRecord(textOf('package.json'));
+  const {course: scoring, handout} = readCopyRecord(textOf('package.json'));
+  // A learner's scoring comes from the kit, and makes no course.
+  const course = handout?.selfStudy === true ? undefined : scoring;
   const finished = [...textOf('README.md').matchAll(/`skeleton\/(\S+)` \(lab \d+\) is finished/g)]
     .map(([, file = '']) => file);
   const chosen = choose(labs.join(','), handout?.unlock ?? finished);

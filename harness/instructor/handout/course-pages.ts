@@ -1,5 +1,5 @@
 /**
- * The points, due dates and cap of a course, written into the pages of a student's copy.
+ * The points, due dates and rules of a course, written into the pages of a student's copy.
  *
  * The pages are the instructor's to edit. Only numbers that are the kit's own are replaced: those
  * of tables with a column "points", and the first "8 points" of a lab's page.
@@ -7,13 +7,14 @@
  * Read next: pages.ts; ../points/course-labs.ts, for what a course says.
  */
 import {groupsOf} from '../../report/scenario-list';
-import {capInWords, pointsInCourse} from '../../scenario/course';
+import {capInWords, hasStepPoints, pointsInCourse} from '../../scenario/course';
 import type {Course, CourseLab, LeftOutTests} from '../../scenario/course';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {folderOf} from '../../scenario/labs';
 import type {Lab, LabPart, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
+import {stepRuleInWords} from '../../scenario/step-point-words';
 import {counted, wrap} from '../../world/text-layout';
 import {testsInCopy} from './left-out-tests';
 import {POINTS_COLUMN} from './page-checks';
@@ -52,6 +53,14 @@ export function withCourseCap(page: string, course: Course | undefined): string 
   const item = wrap(`${capInWords(cap)} The last lines of \`npm test\` say when that happens.`,
     ITEM_WIDTH).join('\n  ');
   return page.replace(/\n## How you are graded\n[^]*?\n(?=\n## |$)/, list => `${list}- ${item}\n`);
+}
+
+/** The rule ends the section "The labs" in HANDOUT.md, which a learner's copy has too. */
+export function withStepPoints(page: string, course: Course = {}): string {
+  const labs = Object.keys(course).map(Number).filter(lab => hasStepPoints(lab, course));
+  if (labs.length === 0) return page;
+  const rule = wrap(stepRuleInWords(labs), ITEM_WIDTH).join('\n');
+  return page.replace(/\n## The labs\n[^]*?\n(?=\n## |$)/, section => `${section}\n${rule}\n`);
 }
 
 /** A lab's page, or the page of one of its parts. */

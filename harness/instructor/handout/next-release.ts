@@ -10,7 +10,7 @@ import type {KitPath} from '../../parts/declaration';
 import {folderOf} from '../../scenario/labs';
 import {releaseNotesFile} from '../../scenario/release-notes';
 import {wrap} from '../../world/text-layout';
-import {isUnlocked} from './choice';
+import {isUnlocked, scoringOf} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
@@ -92,7 +92,7 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
   const packageOf = (copy: CopyFiles): string => copy.get('package.json')?.toString() ?? '{}';
   const {course, pages} = readCopyRecord(packageOf(last.files));
   const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number))
-    .flatMap(lab => changesOfLab(lab, {before: course, now: choice.course, changed}));
+    .flatMap(lab => changesOfLab(lab, {before: course, now: scoringOf(choice), changed}));
   const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>
     below(folder).filter(file => files.has(file))
       .map(file => `${file} ${sentence(SKELETON + file.slice(folder.length + 1))}`);

@@ -17,9 +17,9 @@ import {SHORT_WAY} from '../../progress/ways';
 import {writeTestCommand} from '../../system/test-command';
 import {assistantNote} from './assistant-page';
 import {CONTENTS_PAGE, findBookPage} from './book/book-pages';
-import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
+import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles, scoringOf} from './choice';
 import type {Choice} from './choice';
-import {withCourseCap, withCourseTable} from './course-pages';
+import {withCourseCap, withCourseTable, withStepPoints} from './course-pages';
 import {stillToWrite} from './finished-files';
 import {ANSWER, MARK} from './page-checks';
 import {HANDOUT, readPageSource} from './page-sources';
@@ -88,7 +88,8 @@ and removes the kit's outdated ones. You may skip releases, and you may also sta
 `;
 
 export function handoutPage(choice: Choice): string {
-  const page = withCourseCap(readPageSource(HANDOUT, choice).toString('utf8'), choice.course);
+  const source = readPageSource(HANDOUT, choice).toString('utf8');
+  const page = withCourseCap(withStepPoints(source, scoringOf(choice)), choice.course);
   let text = withCourseTable(page, choice.course, choice.labs);
   if (!offersShortWay(choice)) text = withoutSections(text, 'way');
   const isWhole = absentLabs(choice).length === 0 && notes(choice) === '' &&

@@ -44,6 +44,8 @@ export function changesOfLab(lab: Lab, difference: CourseDifference): readonly s
     ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
     ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
       : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
+    ...before?.hasStepPoints === now?.hasStepPoints ? [] : [now?.hasStepPoints
+      ? 'now has step points, so finished steps earn their share' : 'has no step points any more'],
     ...newVersions(now, before),
   ].map(change => `Lab ${lab.number} ${change}.`);
 }

@@ -5,6 +5,7 @@
  */
 import {sumPoints} from '../../../progress/standing';
 import type {Standing} from '../../../progress/standing';
+import {stepGainInWords} from '../../../scenario/step-point-words';
 import {counted} from '../../../world/text-layout';
 import type {SiteUnit, StartData} from '../../site-data';
 import {closeDialog, makeTag, paragraph} from '../elements';
@@ -76,8 +77,10 @@ function drawLab(
     ariaCurrent: screen === current ? 'step' : 'false',
     onclick: closeDialog,
   }, drawMark(markScreen(screen, standing)), screen.title));
+  const notes = [facts.join(' · ')];
+  if (standing.stepGain) notes.push(stepGainInWords(unit.lab.number, standing.stepGain));
   return makeTag('section', {className: unit === current.unit ? 'current' : ''},
-    heading, makeTag('p', {className: 'aside'}, facts.join(' · ')), ...steps);
+    heading, ...notes.map(note => makeTag('p', {className: 'aside'}, note)), ...steps);
 }
 
 function describePostponed({postponedSteps, postponedTests}: Standing): readonly string[] {
