@@ -26,11 +26,14 @@ import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
 import {readGivenFile} from '../people/lists/given-file';
-import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../points/policy';
+import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {WALL_TIME} from '../points/policy-file';
 import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
+import {allLabs} from '../../scenario/labs';
+import {nameNumbers} from '../../scenario/step-point-words';
+import {hasStepForEveryTest} from '../../scenario/test-step';
 import {copyFolder} from '../../system/copy-folder';
 import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
@@ -157,6 +160,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
       print(`A lab that can lose data earns at most ${percent(cap)} of its points: see ` +
         '"safety" in course.json.');
     }
+    for (const note of notesOnStepPoints(policy)) print(note);
     print(`Next: cd ${shellWord(folder)}, then npx flotilla course release 1`);
     return;
   }
@@ -205,9 +209,9 @@ function policyFor(
   const base = file === undefined && old !== undefined ? old : policyAsked(file);
   // A zone changes how days are counted, so old results get one only on request.
   const timeZone = zone ?? base.timeZone ?? (old === undefined ? machineZone() : undefined);
-  // Grades that are taken over stay as they are, so only a new course gets a cap.
-  const cap = old === undefined ? {safety: {labAtMost: NEW_COURSE_CAP, ...base.safety}} : {};
-  const policy = {...base, ...cap, ...timeZone === undefined ? {} : {timeZone}};
+  // A course that is taken over keeps its grades and its rules.
+  const rules = old === undefined ? withNewCourseRules(base) : base;
+  const policy = {...rules, ...timeZone === undefined ? {} : {timeZone}};
   const dated = due.map(text => {
     const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
       refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);
@@ -218,6 +222,27 @@ function policyFor(
     return [number, {...base.labs[number], due: isByClock ? date! : moment}] as const;
   });
   return {...policy, labs: {...base.labs, ...Object.fromEntries(dated)}};
+}
+
+function withNewCourseRules(policy: Policy): Policy {
+  const {safety, stepPoints = listUsualStepLabs()} = policy;
+  return {...policy, safety: {labAtMost: NEW_COURSE_CAP, ...safety}, stepPoints};
+}
+
+/** An instructor's kit may lack one of these labs, or have another in its place. */
+function listUsualStepLabs(): readonly number[] {
+  const withSteps = allLabs().filter(hasStepForEveryTest).map(({number}) => number);
+  return NEW_COURSE_STEP_POINTS.filter(number => withSteps.includes(number));
+}
+
+function notesOnStepPoints({stepPoints}: Policy): readonly string[] {
+  if (stepPoints === undefined) {
+    return ['The old course had no step points. To let finished steps earn their share, add ' +
+      `"stepPoints": [${listUsualStepLabs().join(', ')}] to course.json.`];
+  }
+  if (stepPoints.length === 0) return [];
+  return [`In ${nameNumbers('lab', stepPoints)}, finished steps earn their share: see ` +
+    '"stepPoints" in course.json.'];
 }
 
 function machineZone(): string {

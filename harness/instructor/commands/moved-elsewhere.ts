@@ -10,7 +10,7 @@ import {HandIns} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
-import {explainNewRules} from '../points/rule-changes';
+import {explainNewRules, explainStepPoints} from '../points/rule-changes';
 import {counted} from '../../world/text-layout';
 
 /** Says whether a command named this student's points in this cell. */
@@ -63,6 +63,7 @@ export function movesSince(
   return {
     lines: [
       ...before.length === 0 ? [] : classChanges(pairs), ...explainNewRules(before, after),
+      ...explainStepPoints(pairs),
       ...listed('Changed:', shown),
       ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
     ],

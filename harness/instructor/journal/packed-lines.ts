@@ -130,7 +130,7 @@ function packLab({scenarios, ...lab}: LabFound): PackedLab {
 function resultOf(scenario: ScenarioFound): Result {
   const {
     name: _name, part: _part, section: _section, group: _group, title: _title,
-    isHidden: _isHidden, weight: _weight, stoodIn, ...run
+    isHidden: _isHidden, weight: _weight, step: _step, stoodIn, ...run
   } = scenario;
   return {...withoutText(run), ...definedFields({stoodIn: stoodIn && withoutText(stoodIn)})};
 }

@@ -1,30 +1,34 @@
 /**
- * Stores each run under version 3 of the rules, or a later one, with schema 10.
+ * Stores a run with a newer schema if older kits would misread its policy.
  *
- * Kits before 0.9.0 do not check `rulesVersion`, and would settle such a journal by their own
- * rules. They do refuse a newer schema. The line's own schema still says how it is read.
+ * Kits before 0.9.0 do not check `rulesVersion`, and kits before 0.10.0 ignore a stored
+ * `stepPoints`. Both would report other totals, but they refuse a newer schema. The line's own
+ * schema still says how it is read.
  * Read next: journal-lines.ts.
  */
 import {hasRules3} from '../points/policy';
 import type {Policy} from '../points/policy';
 
-const FENCE_SCHEMA = 10;
+const RULES_3_SCHEMA = 10;
+const STEP_POINTS_SCHEMA = 11;
 
 interface StoredLine {
   readonly kind: string;
   readonly schema?: number;
   readonly fencedSchema?: number;
-  readonly policy?: Pick<Policy, 'rulesVersion'>;
+  readonly policy?: Pick<Policy, 'rulesVersion' | 'stepPoints'>;
 }
 
 export function fenced(line: StoredLine): object {
   const {kind, schema, policy = {}} = line;
-  if (kind !== 'run' || !hasRules3(policy)) return line;
-  return {...line, schema: FENCE_SCHEMA, fencedSchema: schema};
+  if (kind !== 'run') return line;
+  if (policy.stepPoints?.length) return {...line, schema: STEP_POINTS_SCHEMA, fencedSchema: schema};
+  return hasRules3(policy) ? {...line, schema: RULES_3_SCHEMA, fencedSchema: schema} : line;
 }
 
 export function unfenced<Line extends StoredLine>(stored: Line): Line {
-  if (stored.schema !== FENCE_SCHEMA || stored.fencedSchema === undefined) return stored;
+  const isFence = stored.schema === RULES_3_SCHEMA || stored.schema === STEP_POINTS_SCHEMA;
+  if (!isFence || stored.fencedSchema === undefined) return stored;
   const {fencedSchema, ...line} = stored;
   return {...line, schema: fencedSchema} as Line;
 }

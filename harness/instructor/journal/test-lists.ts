@@ -36,8 +36,10 @@ export function isTestsLine(text: Buffer): boolean {
 }
 
 export function listTests(scenarios: readonly ScenarioFound[]): TestList {
-  const tests = scenarios.map(({name, part, section, group, title, isHidden, weight}) =>
-    ({name, ...definedFields({part}), section, group, title, isHidden, weight}));
+  const tests = scenarios.map(({name, part, section, group, title, isHidden, weight, step}) => ({
+    name, ...definedFields({part}), section, group, title, isHidden, weight,
+    ...definedFields({step}),
+  }));
   return {digest: digestOfTests(tests), tests};
 }
 

@@ -6,7 +6,7 @@
  * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
 import {gradedExtras} from './extras';
-import {roundPoints, settledPoints} from './grade';
+import {roundPoints, settledPoints, sumOf} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
 import type {ClassGrades} from './class-grades';
@@ -182,7 +182,8 @@ interface LabReason {
 
 /** Empty if only the shares of the tests differ. */
 export function reasonsForChange(old: LabGrade, lab: LabGrade): readonly LabReason[] {
-  const ofLab = [...changedCap(old, lab), ...changedStandIns(old, lab)].map(text => ({text}));
+  const ofLab = [changedCap, changedStandIns, changedStepGains]
+    .flatMap(describe => describe(old, lab)).map(text => ({text}));
   const formerTests = new Map(old.scenarios.map(test => [test.name, test]));
   const ofTests = lab.scenarios.flatMap(({name, verdict, reason}): readonly LabReason[] => {
     const former = formerTests.get(name);
@@ -206,6 +207,11 @@ function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): 
   }
   return parts !== undefined && old.capped.parts === undefined
     ? [`the cap covers only ${parts} now`] : [];
+}
+
+function changedStepGains(old: LabGrade, lab: LabGrade): readonly string[] {
+  const [before, now] = [old, lab].map(({stepGains = []}) => roundPoints(sumOf(stepGains, 'kept')));
+  return before === now ? [] : [`step points add ${now} now, and added ${before}`];
 }
 
 function changedStandIns(old: LabGrade, lab: LabGrade): readonly string[] {

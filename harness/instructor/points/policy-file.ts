@@ -10,9 +10,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {isRecord} from '../../host/json';
 import {COURSE_PREFIX, useCourseTests} from '../../scenario/course-tests';
-import {needsOf} from '../../scenario/labs';
+import {folderOf, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
+import {findStepOfTest, hasStepForEveryTest} from '../../scenario/test-step';
 import {listLanguages} from '../../programs/languages';
 import {computedOnce} from '../../system/computed-once';
 import {EXTRAS} from './extras';
@@ -218,7 +219,25 @@ function strangersIn(found: unknown, labs: readonly Lab[]): readonly string[] {
   return [
     ...noLabs, ...noScenarios, ...excusedFromNone(found, numbers),
     ...findUnknownColumnLabs(found, numbers), ...tooMuchIn(found, labs),
+    ...findLabsWithoutSteps(found, labs),
   ];
+}
+
+function findLabsWithoutSteps(found: unknown, labs: readonly Lab[]): readonly string[] {
+  const listed = isRecord(found) ? found['stepPoints'] : undefined;
+  if (!Array.isArray(listed)) return [];
+  const numbers = labs.map(({number}) => number).join(', ');
+  return listed.filter(number => Number.isInteger(number) && number >= 0).flatMap(number => {
+    const lab = labs.find(candidate => candidate.number === number);
+    if (lab === undefined) return `stepPoints: there is no lab ${number}; the labs are ${numbers}`;
+    // The tests are loaded only if no step takes all the others.
+    if (hasStepForEveryTest(lab)) return [];
+    const tests = registry.scenariosOf(lab).filter(({points}) => points > 0);
+    const stray = tests.find(test => findStepOfTest(lab, test) === undefined);
+    if (stray === undefined) return [];
+    return `stepPoints: the test ${number}-${stray.name} has no step; give it one in testsByStep ` +
+      `of labs/${folderOf(lab)}/lab.ts`;
+  });
 }
 
 function findUnknownColumnLabs(found: unknown, numbers: readonly number[]): readonly string[] {

@@ -1,14 +1,15 @@
 /**
- * Explains the points that move when a journal takes up a newer version of the kit's rules.
+ * Explains the points that move when a journal takes up newer rules of the kit, or step points.
  *
  * Promises: pure. Both sides have the same facts and settings, so only the rules can be the cause.
  * Read next: policy.ts, for `rulesVersion`; commands/moved-elsewhere.ts, which prints this.
  */
 import {isDeepStrictEqual} from 'node:util';
+import {groupedBy} from '../../system/grouped-by';
 import {naming} from '../people/who-is-who';
 import type {ClassGrades} from './class-grades';
 import {EXTRAS} from './extras';
-import type {Grade} from './grade';
+import type {Grade, LabGrade} from './grade';
 import type {Policy} from './policy';
 import {changesIn, pairStudents, pointsByStudent} from './point-changes';
 import type {StudentPair, StudentPoints} from './point-changes';
@@ -97,6 +98,24 @@ export function explainNewRules(
     ...CHANGES_IN_3.flatMap(change =>
       describe(change, movesIn3.filter(pair => isFirstCause(change, pair)))),
   ];
+}
+
+/** Returns a line per lab whose points have moved because `stepPoints` has changed. */
+export function explainStepPoints(pairs: readonly StudentPair[]): readonly string[] {
+  const moves = pairs.flatMap(({before, after}) => (after?.grade.labs ?? []).flatMap(lab => {
+    const old = before?.grade.labs.find(candidate => candidate.lab === lab.lab);
+    if (old === undefined || old.points === lab.points) return [];
+    const hasGains = old.stepGains !== undefined || lab.stepGains !== undefined;
+    if (!hasGains || hasSteps(old) === hasSteps(lab)) return [];
+    const change = hasSteps(lab) ? 'now has step points' : 'has no step points any more';
+    return {cause: `Lab ${lab.lab} ${change}`, label: after!.label};
+  }));
+  return [...groupedBy(moves, ({cause}) => cause)].flatMap(([cause, ofLab]) =>
+    naming(`${cause}. That moves the points of`, ofLab.map(({label}) => label)));
+}
+
+function hasSteps({scenarios}: LabGrade): boolean {
+  return scenarios.some(({step}) => step !== undefined);
 }
 
 function hasMoved(pair: StudentPair): boolean {
