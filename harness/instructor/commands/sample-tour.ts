@@ -10,7 +10,6 @@ import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {NEW_COURSE_CAP} from '../points/policy';
-import {listStepSentences} from '../reports/step-gains';
 import {alignColumns, wrap} from '../../world/text-layout';
 import {troubleOf} from './grade-progress';
 import type {ProgressWords} from './grade-progress';
@@ -84,7 +83,7 @@ function findingsInWords(grade: Grade): readonly string[] {
   return [
     ...plantedMistake(grade.submission),
     ...isPerfect ? [`${labRange(written)}: every test passes.`] : [],
-    ...written.flatMap(lab => [...labInWords(lab), ...listStepSentences(lab)]),
+    ...written.flatMap(labInWords),
     ...unwritten.length === 0 ? [] : [`${labRange(unwritten)}: not written yet.`],
   ];
 }
