@@ -36,6 +36,11 @@ const CHANGED_STORIES: ReadonlySet<string> = new Set([
   'late-answers', 'stale-tail', 'learns-later', 'follower-crashes',
 ]);
 
+const BEFORE_VERSION_0_10 = /^0\.\d\./;
+
+/** These stories of lab 6 were shorter before version 0.10.0. */
+const LENGTHENED_STORIES: ReadonlySet<string> = new Set(['read-old-answer', 'read-two-minorities']);
+
 export interface Token {
   readonly lab: number;
   readonly name: string;
@@ -52,6 +57,7 @@ export function replaysExactly(
 ): boolean {
   if (version === kitVersion()) return true;
   if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
+  if (lab === 6 && LENGTHENED_STORIES.has(name) && BEFORE_VERSION_0_10.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }

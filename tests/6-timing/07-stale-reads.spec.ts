@@ -93,7 +93,8 @@ lab(6, 'timing', () => {
       await cluster.runFor(5);
       cluster.hold({to: leader});
       cluster.beginRead(leader);
-      await cluster.runFor(2);
+      // The results of two more heartbeats are held too, for a leader that needs more of them.
+      await cluster.runFor(2 * cluster.settings.heartbeatIntervalMs + 2);
       for (const to of cluster.others(leader)) cluster.cutOneWay(leader, to);
 
       const others = cluster.others(leader);
@@ -173,7 +174,8 @@ lab(6, 'timing', () => {
       points: 0.05, servers: 5, name: 'read-two-minorities',
     }, async ({cluster}) => {
       favour(cluster, 'S1');
-      for (const turn of [0, 1]) {
+      // Each follower gets a turn as the companion, for a leader that waits for all of them.
+      for (const turn of [0, 1, 2, 3]) {
         await cluster.one(`x${turn}`, {servers: 5});
         const leader = await cluster.checkOneLeader();
         const companion = cluster.others(leader)[turn]!;

@@ -2,19 +2,39 @@
 import {mutantsOf} from '../mutants-of';
 
 const FORGETS = '    this.confirmed = this.confirmed.filter(({index}) => index > lastApplied);\n';
+const KEEPS_OLD_ANSWERS = [
+  ['    this.answered.clear();', ''],
+  ['this.answered.set(from, Math.max(round, this.answered.get(from) ?? 0));',
+   'if (round === this.round && this.confirming.length) this.answered.set(from, Infinity);'],
+  ['    this.entriesApplied();', '    this.answered.clear();\n    this.entriesApplied();'],
+] as const;
+/** This second mistake harms no data, but a short story would let it hide a stale read. */
+const WAITS_FOR_ALL = ['2 * (followers + 1) <= this', 'followers + 1 < this'] as const;
 
 export const mutants = mutantsOf(6, 'reads.ts', {
   'keeps-half-a-majority': {
     mistake: 'Forgets who has answered only when a round is confirmed.',
     harms: 'data',
-    edits: [
-      ['    this.answered.clear();', ''],
-      ['this.answered.set(from, Math.max(round, this.answered.get(from) ?? 0));',
-       'if (round === this.round && this.confirming.length) this.answered.set(from, Infinity);'],
-      ['    this.entriesApplied();', '    this.answered.clear();\n    this.entriesApplied();'],
-    ],
+    edits: KEEPS_OLD_ANSWERS,
     caughtBy: ['read-two-minorities'],
     says: /only S\d had responded/,
+  },
+  'keeps-answers-and-waits-for-all': {
+    mistake: 'Forgets who has answered only when a round is confirmed, and waits for all servers.',
+    harms: 'data',
+    edits: [...KEEPS_OLD_ANSWERS, WAITS_FOR_ALL],
+    caughtBy: ['read-two-minorities'],
+    says: /only S\d had responded/,
+  },
+  'takes-any-round-and-waits-for-all': {
+    mistake: 'Counts an answer to an old round for the present one, and waits for all servers.',
+    harms: 'data',
+    edits: [
+      ['Math.max(round, this.answered.get(from) ?? 0)', 'this.round'],
+      WAITS_FOR_ALL,
+    ],
+    caughtBy: ['read-old-answer'],
+    says: /Linearizability is broken/,
   },
   'keeps-answered-reads': {
     mistake: 'Keeps every read that it has answered.',
