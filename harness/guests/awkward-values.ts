@@ -8,6 +8,9 @@
  */
 import type {Json} from '../raft/messages';
 
+/** An assignment to this key creates no field, so a hand-written copy tends to lose it. */
+export const PROTO_KEY = '__proto__';
+
 export const DEALT_TEXTS: readonly string[] = [
   // Falsy, blank, or equal after trimming, lower-casing or normalizing
   '', ' ', 'k', 'K', 'k ', '\u00e9', 'e\u0301',
@@ -22,7 +25,8 @@ export const DEALT_TEXTS: readonly string[] = [
   '\ud83d\ude80', '\ud83d', '\u2028', '\ufeffk', 'long '.repeat(60),
 ];
 
-export const DEALT_VALUES: readonly Json[] = [
+/** These are few enough for a test that copies and changes each part of each value. */
+export const VALUES_TO_COPY: readonly Json[] = [
   null, false, true, 0, 1, -1.5, 0.1 + 0.2, 1e21, Number.MAX_SAFE_INTEGER,
   [], {}, [null, [[]], {}], {a: null, b: false, c: 0, d: ''}, {length: 1, 0: 'not an array'},
   {put: {key: 'k', values: [1, {deep: [{deeper: [{deepest: ['here']}]}]}]}},
@@ -35,6 +39,9 @@ export const DEALT_VALUES: readonly Json[] = [
   Object.fromEntries([['__proto__', {inner: [1]}]]),
   ...DEALT_TEXTS,
 ];
+
+/** A seeded world could not tell a lost key named __proto__ from real harm, so it has none. */
+export const DEALT_VALUES: readonly Json[] = VALUES_TO_COPY.map(withProtoKeyRenamed);
 
 /** Decoders and parsers treat these characters specially, but each is legal in a JSON string. */
 const SPECIAL_TEXTS: readonly string[] = [
@@ -68,7 +75,15 @@ export const AWKWARD_TEXTS: readonly string[] =
   [...DEALT_TEXTS, ...SPECIAL_TEXTS, ...CONTROL_TEXTS];
 
 export const AWKWARD_VALUES: readonly Json[] =
-  [...DEALT_VALUES, ...SPECIAL_TEXTS, ...CONTROL_TEXTS, ...CONTROL_LOOKALIKES];
+  [...VALUES_TO_COPY, ...SPECIAL_TEXTS, ...CONTROL_TEXTS, ...CONTROL_LOOKALIKES];
+
+/** Gives every key named __proto__ an ordinary name of the same length. */
+export function withProtoKeyRenamed(value: Json): Json {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withProtoKeyRenamed);
+  return Object.fromEntries(Object.entries(value).map(([key, field]) =>
+    [key === PROTO_KEY ? '__plain__' : key, withProtoKeyRenamed(field)]));
+}
 
 /** A way from a value to an array or object inside it. The empty way leads to the value itself. */
 export type Path = readonly (string | number)[];

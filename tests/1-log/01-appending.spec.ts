@@ -4,7 +4,8 @@
  * Paper: §5.3; Figure 2, "State"; Figure 3, Leader Append-Only.
  */
 import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
-import {LogScript} from './log-script';
+import {COPYING_FUNCTIONS, LogScript} from './log-script';
+import {runWithValues} from './lost-key';
 
 const options = {points: 0.1, module: 'log'};
 
@@ -25,12 +26,14 @@ lab(1, 'log', () => {
 
     scenario('commands of every kind are returned unchanged', {
       ...options, name: 'commands', cases: 2,
-    }, async ({object, seed}) => {
-      const commands = seed === 2 ? AWKWARD_VALUES : [
+    }, async scene => {
+      const values = scene.seed === 2 ? AWKWARD_VALUES : [
         null, 0, '', false, [], {}, 'x = 1', [1, [2]], {put: {key: 'k', value: null}},
       ];
-      const entries = commands.map(command => ({term: 3, command}));
-      await new LogScript(object).appendAll(entries).holdsEntries(entries, 'whole').run();
+      await runWithValues(scene, {values, functions: COPYING_FUNCTIONS}, ({object}, commands) => {
+        const entries = commands.map(command => ({term: 3, command}));
+        return new LogScript(object).appendAll(entries).holdsEntries(entries, 'whole').run();
+      });
     });
   });
 

@@ -3,15 +3,17 @@
  *
  * Paper: §5.3. In one process, an object that two servers share is a log in two places.
  */
-import {DEALT_VALUES} from '../../harness/guests/awkward-values';
+import {VALUES_TO_COPY} from '../../harness/guests/awkward-values';
 import type {Path} from '../../harness/guests/awkward-values';
 import type {Json} from '../../harness/raft/messages';
 import {lab, meddlingsWith, scenario, section} from '../../harness/scenario';
-import {LogScript} from './log-script';
+import {COPYING_FUNCTIONS, LogScript} from './log-script';
+import {runWithValues} from './lost-key';
 
 const options = {points: 0.1, module: 'log'};
 const entry = {term: 1, command: {put: {key: 'k', values: [1, 2]}}};
 const other = {term: 2, command: ['a', {b: 'c'}]};
+const AWKWARD_COMMANDS = {values: VALUES_TO_COPY, functions: COPYING_FUNCTIONS};
 
 lab(1, 'log', () => {
   section('§5.3', 'objects that are passed in', () => {
@@ -37,8 +39,8 @@ lab(1, 'log', () => {
 
     scenario('unusual commands are copied in and out, even if they are partly frozen', {
       ...options, points: 0.05, name: 'awkward-copies',
-    }, async ({object}) => {
-      for (const command of DEALT_VALUES) {
+    }, scene => runWithValues(scene, AWKWARD_COMMANDS, async ({object}, commands) => {
+      for (const command of commands) {
         const one = {term: 1, command};
         for (const {frozen, changed} of meddlingsWith(one).slice(1)) {
           const kept = (name: string, value: Json, at: Path): LogScript => new LogScript(object)
@@ -53,7 +55,7 @@ lab(1, 'log', () => {
             .holdsEntries([one], 'brief').run();
         }
       }
-    });
+    }));
 
     scenario('the entries of an AppendEntries are copied with everything inside them', {
       ...options, name: 'entries-in',

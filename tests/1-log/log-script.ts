@@ -38,6 +38,10 @@ interface Step extends StepCode {
   judge(answers: readonly Answer[]): void;
 }
 
+/** These functions must copy the entries that they get or return. */
+export const COPYING_FUNCTIONS: readonly string[] =
+  ['log.append', 'log.appendEntries', 'log.entriesFrom', 'log.entryAt'];
+
 export class LogScript {
   private readonly steps: Step[] = [];
   /** What the log must hold at this point of the script. */

@@ -5,6 +5,7 @@
  */
 import {AWKWARD_VALUES, SCALES, lab, scenario, section} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {runWithValues} from '../1-log/lost-key';
 import {VERY_MANY_MESSAGES} from './extremes';
 import {NetworkScript} from './network-script';
 import {
@@ -39,14 +40,17 @@ lab(2, 'network', () => {
     scenario('any JSON value is a message, even null, false, 0 and the empty string', {
       points: 0.1, module: 'network', name: 'any-json', cases: 2,
     }, async scene => {
-      const network = new NetworkScript(scene, {servers: 2});
-      const messages = scene.seed === 2 ? AWKWARD_VALUES
+      const values = scene.seed === 2 ? AWKWARD_VALUES
         : [null, false, 0, '', [], {}, {term: 1, entries: [{command: 'ä'}]}];
+      const functions = ['network.send', 'network.receive'];
 
-      for (const message of messages) network.send('S1', 'S2', message);
-      network.advance(0);
+      await runWithValues(scene, {values, functions}, async (current, messages) => {
+        const network = new NetworkScript(current, {servers: 2});
+        for (const message of messages) network.send('S1', 'S2', message);
+        network.advance(0);
 
-      await network.expectReceived('S2', {from: 'S1', messages}, ANY_JSON);
+        await network.expectReceived('S2', {from: 'S1', messages}, ANY_JSON);
+      });
     });
 
     scenario('messages with the same delay arrive in the order sent', {

@@ -3,9 +3,10 @@
  *
  * Paper: §2; servers are different machines and share nothing but messages.
  */
-import {DEALT_VALUES} from '../../harness/guests/awkward-values';
+import {VALUES_TO_COPY} from '../../harness/guests/awkward-values';
 import {lab, meddlingsWith, scenario, section} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
+import {runWithValues} from '../1-log/lost-key';
 import {kept} from './network-verbs';
 import {NetworkScript} from './network-script';
 import {OWN_COPY, SENT_AS_IT_WAS, SETTINGS_COPIED} from './rules';
@@ -14,6 +15,7 @@ const BALLOT = {term: 1, votes: {S1: ['yes']}};
 const PLACE = ['votes', 'S1', 0];
 /** The same place in what receive() gives, and in what a debug log is told. */
 const PLACE_IN_MESSAGE = ['message', ...PLACE];
+const AWKWARD_MESSAGES = {values: VALUES_TO_COPY, functions: ['network.send', 'network.receive']};
 
 /** Neither copy may share anything with the sender's object. */
 async function changeAfterDuplication(
@@ -48,9 +50,9 @@ lab(2, 'network', () => {
 
     scenario('unusual messages are copied, even if they are partly frozen', {
       points: 0.05, module: 'network', name: 'awkward-copies',
-    }, async scene => {
-      const network = new NetworkScript(scene, {servers: 2});
-      for (const message of DEALT_VALUES) {
+    }, scene => runWithValues(scene, AWKWARD_MESSAGES, async (current, messages) => {
+      const network = new NetworkScript(current, {servers: 2});
+      for (const message of messages) {
         for (const {frozen, changed} of meddlingsWith(message)) {
           network.keep('message', message);
           for (const path of frozen) network.freeze('message', path);
@@ -62,7 +64,7 @@ lab(2, 'network', () => {
           await network.expectReceived('S2', {from: 'S1', messages: [message]}, SENT_AS_IT_WAS);
         }
       }
-    });
+    }));
 
     scenario('a receiver that changes its message does not change the sender\'s object', {
       points: 0.2, module: 'network', name: 'receiver-changes',

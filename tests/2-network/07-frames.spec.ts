@@ -12,7 +12,7 @@ import {
   streamOf,
 } from './frame-stream';
 import type {Part} from './frame-stream';
-import {ANY_CHUNKS, COSTS_NO_OTHER, DECODED} from './framing-rules';
+import {ANY_CHUNKS, COSTS_NO_OTHER, DECODED, LIMIT_HINT} from './framing-rules';
 import {FramingScript} from './framing-script';
 import {hinting} from './rules';
 
@@ -60,8 +60,7 @@ const streams: readonly StreamCase[] = [
     hint: 'What does a text decoder do with bytes that are not valid UTF-8, unless told to be ' +
       'strict?'},
   {parts: [message('x'.repeat(70_000)), message('next')],
-    because: 'a frame exactly at the size limit is allowed',
-    hint: 'Is the length compared with > or with >=, and without its own four bytes?'},
+    because: 'a frame exactly at the size limit is allowed', hint: LIMIT_HINT},
   {parts: [oversize(FRAME_BYTES_MAX + 1), message('next')],
     because: 'a frame one byte above the limit is oversize',
     hint: 'How many bytes are skipped, and what happens to the rest of the chunk?'},

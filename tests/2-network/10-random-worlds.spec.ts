@@ -4,6 +4,7 @@
  * Paper: §2; for framing, the framing of lab.ts.
  */
 import {AWKWARD_VALUES, SCALES, lab, scenario, section, seedsUpTo} from '../../harness/scenario';
+import {runWithValues} from '../1-log/lost-key';
 import {DECODED} from './framing-rules';
 import {RandomNetwork} from './random-network';
 import {RandomStreams} from './random-streams';
@@ -12,6 +13,8 @@ import {hinting} from './rules';
 const ANY_CONTENT = hinting(DECODED, 'Does your code treat some character or field specially? A ' +
   'valid message may contain any character, even U+FFFD, which lenient decoders use for broken ' +
   'bytes.');
+const AWKWARD_MESSAGES =
+  {values: AWKWARD_VALUES, functions: ['framing.push', 'framing.encodeFrame']};
 
 lab(2, 'network', () => {
   section('§2', 'random worlds', () => {
@@ -37,11 +40,11 @@ lab(2, 'network', () => {
 
     scenario('unusual messages are decoded unchanged, even very many or very long ones', {
       points: 0.05, module: 'framing', name: 'varied-streams',
-    }, async scene => {
-      const streams = new RandomStreams(scene);
+    }, scene => runWithValues(scene, AWKWARD_MESSAGES, async (current, messages) => {
+      const streams = new RandomStreams(current);
       const {count} = SCALES[0]!;
 
-      for (const message of AWKWARD_VALUES) {
+      for (const message of messages) {
         await streams.roundTrip({messages: [message], chunks: [Infinity]}, ANY_CONTENT);
         await streams.roundTrip({messages: [message], chunks: [5, 40]});
       }
@@ -49,6 +52,6 @@ lab(2, 'network', () => {
       await streams.roundTrip({messages: many, chunks: [Infinity]});
       // Its length needs three bytes, and it comes in more than a thousand chunks.
       await streams.roundTrip({messages: ['é'.repeat(count * 35), 'next'], chunks: [65]});
-    });
+    }));
   });
 });

@@ -8,7 +8,7 @@ import type {ScriptValue} from '../../harness/guests/scripted/script';
 import {Buffer, isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 import {message} from './frame-stream';
-import {bytesIn, faultIn, hexWords} from './frame-words';
+import {bytesIn, contrastBytes, faultIn, hexWords} from './frame-words';
 import {ENCODED, NO_JSON_TEXT} from './framing-rules';
 import {RecordedScript, shown, written} from './recorded-script';
 import type {ToldOperation} from './recorded-script';
@@ -40,13 +40,13 @@ export class EncodingScript extends RecordedScript {
   private judgeEncoded(value: Json, frame: Uint8Array | undefined): void {
     const fault = faultIn(frame, value);
     if (fault === undefined) return;
+    const {bytes} = message(value);
+    const sides = frame === undefined
+      ? {found: 'no Uint8Array', awaited: hexWords(bytes)} : contrastBytes(frame, bytes);
     this.break(ENCODED, {
-      compared: {actual: frame, expected: message(value).bytes},
+      compared: fault.compared ?? {actual: frame, expected: bytes},
       what: `The frame of ${shown(value)} ${fault.words}`,
-      facts: [
-        {who: 'the frame', what: frame === undefined ? 'no Uint8Array' : hexWords(frame)},
-        {who: 'expected', what: hexWords(message(value).bytes)},
-      ],
+      facts: [{who: 'the frame', what: sides.found}, {who: 'expected', what: sides.awaited}],
       hint: fault.hint,
     });
   }
@@ -63,12 +63,12 @@ export class EncodingScript extends RecordedScript {
     this.add(encoding(second, 'other frame'));
     const after = bytesIn(await this.ask(looking)) ?? new Uint8Array();
     if (before.length > 0 && isDeepStrictEqual(before, after)) return;
+    const sides = contrastBytes(after, before);
     this.break(rule, {
       compared: {actual: after, expected: before},
       what: `The frame of ${shown(first)} changed when ${shown(second)} was encoded`,
-      facts: [
-        {who: 'before', what: hexWords(before)}, {who: 'after', what: hexWords(after)},
-      ],
+      facts: before.length === 0 ? [{who: 'the frame', what: 'no bytes'}]
+        : [{who: 'before', what: sides.awaited}, {who: 'after', what: sides.found}],
       hint: rule.hints?.other,
     });
   }

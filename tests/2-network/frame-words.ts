@@ -7,12 +7,15 @@
 import type {Answer, ScriptValue} from '../../harness/guests/scripted/script';
 import {Buffer, isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Frame, Json} from '../../harness/raft';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Comparison, Fact} from '../../harness/world/lab-failure';
+import {
+  ITEMS_SHOWN, contrastValues, findHiddenDifference, firstUnequalPosition, lookAlike,
+} from './first-difference';
+import type {Sides} from './first-difference';
 import {shown} from './recorded-script';
 
 const BYTES_SHOWN = 20;
 const CHUNKS_SHOWN = 6;
-const FRAMES_SHOWN = 6;
 const LENGTH_BYTES = 4;
 
 /** '00 00 00 02 7b 7d', the first bytes and the number of all. */
@@ -32,8 +35,23 @@ export function frameWords(frame: Frame): string {
 
 export function framesWords(frames: readonly Frame[]): string {
   if (frames.length === 0) return 'no frame';
-  const first = frames.slice(0, FRAMES_SHOWN).map(frameWords).join(', ');
-  return frames.length <= FRAMES_SHOWN ? first : `${first} … (${frames.length} frames)`;
+  const first = frames.slice(0, ITEMS_SHOWN).map(frameWords).join(', ');
+  return frames.length <= ITEMS_SHOWN ? first : `${first} … (${frames.length} frames)`;
+}
+
+/** Writes two unequal lists of frames so that their first difference shows. */
+export function contrastFrames(found: readonly Frame[], awaited: readonly Frame[]): Sides {
+  return findHiddenDifference(found, awaited, {noun: 'frame', words: frameWords}) ??
+    {found: framesWords(found), awaited: framesWords(awaited)};
+}
+
+/** Writes two unequal frames in hexadecimal so that their first difference shows. */
+export function contrastBytes(found: Uint8Array, awaited: Uint8Array): Sides {
+  const position = firstUnequalPosition(found, awaited);
+  if (position < BYTES_SHOWN) return {found: hexWords(found), awaited: hexWords(awaited)};
+  const rest = (bytes: Uint8Array): string =>
+    `after ${position} equal bytes: ${hexWords(bytes.subarray(position))}`;
+  return {found: rest(found), awaited: rest(awaited)};
 }
 
 /** '3 + 21 bytes' */
@@ -71,6 +89,8 @@ export interface FrameFault {
   /** The end of a sentence: 'announces 3 bytes and has 4'. */
   readonly words: string;
   readonly hint?: string | undefined;
+  /** The two messages, if the frame holds a wrong one. */
+  readonly compared?: Comparison;
 }
 
 /** What is wrong with a frame; undefined if nothing is. */
@@ -86,7 +106,13 @@ export function faultIn(frame: Uint8Array | undefined, value: Json): FrameFault 
     };
   }
   const read = readJson(body);
-  return isDeepStrictEqual(read, {value}) ? undefined : {words: `is read as ${shown(read?.value)}`};
+  if (isDeepStrictEqual(read, {value})) return undefined;
+  if (read === undefined) return {words: 'is read as undefined'};
+  const compared = {actual: read.value, expected: value};
+  if (!lookAlike(shown(read.value), shown(value))) {
+    return {words: `is read as ${shown(read.value)}`, compared};
+  }
+  return {words: contrastValues(read.value, value, 'message').found, compared};
 }
 
 /** For the mistakes that a length gives away. */

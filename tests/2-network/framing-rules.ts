@@ -8,6 +8,9 @@ import type {Rule} from './rules';
 
 const SOURCE = 'framing.ts';
 
+export const LIMIT_HINT = 'Is the length compared with > or with >=, and without its own four ' +
+  'bytes?';
+
 export const ENCODED: Rule = {
   id: 'frames-have-length-and-json',
   rule: 'a frame is the length of the JSON in bytes (four bytes, big-endian), followed by the JSON',

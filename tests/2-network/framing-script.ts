@@ -7,14 +7,16 @@
 import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Frame} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
-import {cutInto} from './frame-stream';
+import {canonical} from '../1-log/log-notation';
+import {cutInto, message} from './frame-stream';
 import type {Cutting, Stream} from './frame-stream';
 import {
-  bytesOf, cuttingWords, framesIn, framesWords, frameWords, hexWords, pushFacts,
+  bytesOf, contrastFrames, cuttingWords, framesIn, framesWords, hexWords, pushFacts,
 } from './frame-words';
+import {LIMIT_HINT} from './framing-rules';
 import {symptomOf} from './network-words';
 import {RecordedScript} from './recorded-script';
-import type {ToldOperation} from './recorded-script';
+import type {BrokenRule, ToldOperation} from './recorded-script';
 import type {Rule} from './rules';
 
 export class FramingScript extends RecordedScript {
@@ -52,18 +54,17 @@ export class FramingScript extends RecordedScript {
   ): Promise<void> {
     const found = framesIn(await this.ask(pushing(decoder, chunk)));
     if (isDeepStrictEqual(found, awaited)) return;
+    const sides = contrastFrames(found, awaited);
     this.break(rule, {
       what: {
-        text: `FrameDecoder.push returned ${framesWords(found)}`,
+        text: `FrameDecoder.push returned ${sides.found}`,
         storedAs: `FrameDecoder.push gave ${framesWords(found)}`,
       },
       facts: [
-        {who: 'this chunk', what: `returned ${framesWords(found)}`},
-        {who: 'expected', what: `${framesWords(awaited)}`},
+        {who: 'this chunk', what: `returned ${sides.found}`},
+        {who: 'expected', what: sides.awaited},
       ],
-      compared: {actual: found, expected: awaited},
-      hint: rule.hints?.[symptomOf(found.map(frameWords), awaited.map(frameWords))],
-      ...formOfDifference(found, awaited),
+      ...this.classify(found, awaited, rule),
     });
   }
 
@@ -91,18 +92,41 @@ export class FramingScript extends RecordedScript {
     const found = pushes.flat();
     if (isDeepStrictEqual(found, stream.frames)) return;
     const chunks = cutting.length === 1 ? 'in one chunk' : `cut into ${cuttingWords(cutting)}`;
-    const result = `${framesWords(found)} for ${stream.bytes.length} bytes ${chunks}`;
+    const input = `${stream.bytes.length} bytes ${chunks}`;
+    const sides = contrastFrames(found, stream.frames);
     this.break(rule, {
-      what: {text: `FrameDecoder returned ${result}`, storedAs: `FrameDecoder gave ${result}`},
+      what: {
+        text: `FrameDecoder returned ${sides.found} for ${input}`,
+        storedAs: `FrameDecoder gave ${framesWords(found)} for ${input}`,
+      },
       facts: [
         ...pushFacts(cutInto(stream, cutting), pushes),
-        {who: 'in total', what: framesWords(found)},
-        {who: 'expected', what: framesWords(stream.frames)},
+        {who: 'in total', what: sides.found},
+        {who: 'expected', what: sides.awaited},
       ],
-      compared: {actual: found, expected: stream.frames},
-      hint: rule.hints?.[symptomOf(found.map(frameWords), stream.frames.map(frameWords))],
-      ...formOfDifference(found, stream.frames),
+      ...this.classify(found, stream.frames, rule),
     });
+  }
+
+  /** Chooses the hint for wrong frames, and the form that says what they harm. */
+  private classify(
+    found: readonly Frame[], awaited: readonly Frame[], rule: Rule,
+  ): Pick<BrokenRule, 'compared' | 'hint' | 'form'> {
+    const compared = {actual: found, expected: awaited};
+    const hint = rule.hints?.[symptomOf(found.map(canonical), awaited.map(canonical))];
+    // No message is harmed if only the reports of errors differ.
+    if (haveSameMessages(found, awaited)) return {compared, hint, form: 'errors'};
+    const notRefused = awaited.filter((frame, n) => !this.isRefusedAtLimit(frame, found[n]));
+    if (haveSameMessages(found, notRefused)) return {compared, hint: LIMIT_HINT, form: 'limit'};
+    return {compared, hint};
+  }
+
+  /** A frame is at the limit if it fills it, with or without the four bytes of its length. */
+  private isRefusedAtLimit(awaited: Frame, found: Frame | undefined): boolean {
+    const {frameBytesMax} = this;
+    if (frameBytesMax === undefined || !('message' in awaited)) return false;
+    const {error} = Object(found) as {readonly error?: {readonly reason?: unknown} | null};
+    return error?.reason === 'oversize' && message(awaited.message).bytes.length >= frameBytesMax;
   }
 
   /** Pushes kept bytes many times into an oversize frame, and weighs what the decoder holds. */
@@ -136,10 +160,9 @@ export class FramingScript extends RecordedScript {
   }
 }
 
-/** No message is harmed if only the reports of errors differ. */
-function formOfDifference(found: readonly Frame[], awaited: readonly Frame[]): {form?: string} {
+function haveSameMessages(found: readonly Frame[], awaited: readonly Frame[]): boolean {
   const [mine, right] = [found, awaited].map(all => all.filter(one => !('error' in Object(one))));
-  return isDeepStrictEqual(mine, right) ? {form: 'errors'} : {};
+  return isDeepStrictEqual(mine, right);
 }
 
 /** @param chunk bytes, or the name of kept ones. */

@@ -13,8 +13,9 @@ import {observedText, patternOf} from '../../harness/world/broken-rule';
 import type {Observation} from '../../harness/world/broken-rule';
 import {counted} from '../../harness/world/text-layout';
 import type {Bounds} from './bounds';
+import {findHiddenDifference} from './first-difference';
 import {NetworkVerbs} from './network-verbs';
-import {compareLists, eventWords, listWords, symptomOf} from './network-words';
+import {compareLists, eventWords, listWords, receivedWords, symptomOf} from './network-words';
 import type {Received} from './network-words';
 import {shown, written} from './recorded-script';
 import {IN_ORDER} from './rules';
@@ -264,18 +265,25 @@ export class NetworkScript extends NetworkVerbs {
   }
 
   private judge(
-    server: string, received: readonly Received[], awaited: readonly Received[], rule: Rule,
+    server: string, returned: readonly Received[], awaited: readonly Received[], rule: Rule,
   ): void {
+    // A network may add fields of its own beside these two.
+    const received = returned.map(({from, message}) => ({from, message}));
     const symptom = compareLists(received, awaited);
     if (symptom === undefined) return;
     // In every test, messages in a wrong order break a rule of their own.
     const broken = symptom === 'order' && rule.hints?.order === undefined ? IN_ORDER : rule;
+    const sides = findHiddenDifference(received, awaited, {noun: 'message', words: receivedWords})
+      ?? {found: listWords(received), awaited: listWords(awaited)};
     this.break(broken, {
       compared: {actual: received, expected: awaited},
-      what: `${server} received ${listWords(received)}`,
+      what: {
+        text: `${server} received ${sides.found}`,
+        storedAs: `${server} received ${listWords(received)}`,
+      },
       facts: [
-        {who: server, what: `received ${listWords(received)}`},
-        {who: 'expected', what: `${server} receives ${listWords(awaited)}`},
+        {who: server, what: `received ${sides.found}`},
+        {who: 'expected', what: `${server} receives ${sides.awaited}`},
       ],
       hint: broken.hints?.[symptom],
     });

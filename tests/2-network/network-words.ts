@@ -7,6 +7,8 @@
  */
 import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json, NetworkEvent} from '../../harness/raft';
+import {canonical} from '../1-log/log-notation';
+import {ITEMS_SHOWN} from './first-difference';
 import {shown} from './recorded-script';
 import type {Symptom} from './rules';
 
@@ -15,8 +17,6 @@ export interface Received {
   readonly message: Json;
 }
 
-const MESSAGES_SHOWN = 6;
-
 export function receivedWords(received: Received): string {
   return `${shown(received.message)} from ${String(received.from)}`;
 }
@@ -24,8 +24,8 @@ export function receivedWords(received: Received): string {
 /** '"a" from S1, "b" from S1', or 'nothing'; of a long list its first few and its length. */
 export function listWords(messages: readonly Received[]): string {
   if (messages.length === 0) return 'nothing';
-  const first = messages.slice(0, MESSAGES_SHOWN).map(receivedWords).join(', ');
-  return messages.length <= MESSAGES_SHOWN ? first : `${first} … (${messages.length} messages)`;
+  const first = messages.slice(0, ITEMS_SHOWN).map(receivedWords).join(', ');
+  return messages.length <= ITEMS_SHOWN ? first : `${first} … (${messages.length} messages)`;
 }
 
 export function eventWords({what, from, to, message}: NetworkEvent): string {
@@ -36,10 +36,8 @@ export function eventWords({what, from, to, message}: NetworkEvent): string {
 export function compareLists(
   found: readonly Received[], awaited: readonly Received[],
 ): Symptom | undefined {
-  const parts = (list: readonly Received[]): Received[] =>
-    list.map(one => ({from: one?.from, message: one?.message}));
-  if (isDeepStrictEqual(parts(found), parts(awaited))) return undefined;
-  return symptomOf(found.map(receivedWords), awaited.map(receivedWords));
+  if (isDeepStrictEqual(found, awaited)) return undefined;
+  return symptomOf(found.map(canonical), awaited.map(canonical));
 }
 
 /** More than awaited, fewer, the same in another order, or something else. */

@@ -6,6 +6,7 @@
  * Read next: 10-random-worlds.spec.ts.
  */
 import fc from 'fast-check';
+import {withProtoKeyRenamed} from '../../harness/guests/awkward-values';
 import type {Json} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
 import {EncodingScript} from './encoding-script';
@@ -20,8 +21,12 @@ interface Case {
   readonly chunks: readonly number[];
 }
 
-/** JSON as it is after one trip through text, so that -0 is 0. */
-const anyJson = fc.jsonValue({maxDepth: 2}).map(value => JSON.parse(JSON.stringify(value)) as Json);
+/**
+ * JSON as it is after one trip through text, so that -0 is 0. A key named __proto__ is left to the
+ * test of unusual messages, which can tell its loss from any other.
+ */
+const anyJson = fc.jsonValue({maxDepth: 2})
+  .map(value => withProtoKeyRenamed(JSON.parse(JSON.stringify(value)) as Json));
 
 const anyCase: fc.Arbitrary<Case> = fc.record({
   messages: fc.array(anyJson, {minLength: 1, maxLength: 4}),

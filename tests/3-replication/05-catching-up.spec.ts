@@ -8,6 +8,7 @@ import {
 } from '../../harness/scenario';
 import type {Command} from '../../harness/raft/messages';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {runWithValues} from '../1-log/lost-key';
 import {EVERY_KIND, expectGuess, expectMatchIndex} from './expectations';
 import {VERY_LONG_TERM} from './extremes';
 
@@ -42,14 +43,16 @@ lab(3, 'replication', () => {
 
     scenario('any JSON value arrives unchanged as a command', {
       points: 0.15, servers: 3, name: 'json', cases: 2,
-    }, async ({cluster, seed}) => {
-      const commands = seed === 1 ? EVERY_KIND : AWKWARD_VALUES;
-      await cluster.appoint('S1', {term: 1});
+    }, async scene => {
+      const values = scene.seed === 1 ? EVERY_KIND : AWKWARD_VALUES;
+      await runWithValues(scene, {values}, async ({cluster}, commands) => {
+        await cluster.appoint('S1', {term: 1});
 
-      for (const command of commands) await cluster.submit('S1', command);
-      await cluster.replicateAndDeliver('S1');
+        for (const command of commands) await cluster.submit('S1', command);
+        await cluster.replicateAndDeliver('S1');
 
-      for (const server of cluster.servers) cluster.expectCommands(server, commands);
+        for (const server of cluster.servers) cluster.expectCommands(server, commands);
+      });
     });
 
     scenario('equal commands become separate entries', {

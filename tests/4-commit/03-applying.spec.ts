@@ -5,6 +5,7 @@
  */
 import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {runWithValues} from '../1-log/lost-key';
 import {
   expectAllApplied, expectAppliedEntries, expectCommitted, expectLearned, expectNothingCommitted,
   whileLearning,
@@ -37,15 +38,17 @@ lab(4, 'commit', () => {
 
     scenario('null and other unusual values are commands like any other', {
       points: 0.08, servers: 3, name: 'null-command', cases: 2,
-    }, async ({cluster, seed}) => {
-      const commands = seed === 1 ? ['x = 1', null, 'x = 2'] : AWKWARD_VALUES;
-      await cluster.appoint('S1', {term: 1});
-      for (const command of commands) await cluster.submit('S1', command);
+    }, async scene => {
+      const values = scene.seed === 1 ? ['x = 1', null, 'x = 2'] : AWKWARD_VALUES;
+      await runWithValues(scene, {values}, async ({cluster}, commands) => {
+        await cluster.appoint('S1', {term: 1});
+        for (const command of commands) await cluster.submit('S1', command);
 
-      await cluster.replicateAndDeliver('S1');
-      await cluster.replicateAndDeliver('S1');
+        await cluster.replicateAndDeliver('S1');
+        await cluster.replicateAndDeliver('S1');
 
-      expectAllApplied(cluster, 'S1');
+        expectAllApplied(cluster, 'S1');
+      });
     });
 
     scenario('followers learn of a commit from the next AppendEntries', {

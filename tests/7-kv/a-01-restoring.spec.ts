@@ -6,6 +6,7 @@
 import type {Command} from '../../harness/raft/messages';
 import {AWKWARD_VALUES, lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {runWithValues} from '../1-log/lost-key';
 import {VERY_LARGE_BATCHES, VERY_MANY_RECORDS} from './a-extremes';
 import {asks, leads, leadsWith, refuses, restarts, restore, stands} from './a-told';
 import type {RestoreCase} from './a-told';
@@ -81,21 +82,23 @@ const NOTHING_YET: RestoreCase = {
   told: [], currentTerm: 0, votedFor: null, log: '', because: 'the disk is still empty',
 };
 
-/** Cases of a log whose end is replaced, and then one with every awkward command. */
-const EDGES: readonly RestoreCase[] = [
-  ...noneOneAll({kept: 3, replaced: 3, added: 3}).map(({kept, replaced, added}) => {
+/** Cases of a log whose end is replaced. */
+const EDGES: readonly RestoreCase[] =
+  noneOneAll({kept: 3, replaced: 3, added: 3}).map(({kept, replaced, added}) => {
     const [after, old, entries] = ['1 '.repeat(kept), '1 '.repeat(replaced), '2 '.repeat(added)];
     return {
       told: [leads('S2', 1, {entries: after + old}), leads('S3', 2, {after, entries})],
       currentTerm: 2, votedFor: null, log: (after + (added === 0 ? old : entries)).trim(),
       because: `${replaced} entries after ${kept} met ${added} new ones`,
     };
-  }),
-  {
-    told: [leadsWith('S2', AWKWARD_VALUES)], currentTerm: 1, votedFor: null,
-    log: AWKWARD_VALUES.map(() => 1).join(' '), because: 'its commands are awkward',
-  },
-];
+  });
+
+function restoreAwkwardCommands(scene: Scene): Promise<void> {
+  return runWithValues(scene, {values: AWKWARD_VALUES}, (current, commands) => restore(current, {
+    told: [leadsWith('S2', commands)], currentTerm: 1, votedFor: null,
+    log: commands.map(() => 1).join(' '), because: 'its commands are awkward',
+  }, 'when its last answer leaves'));
+}
 
 /** The records of a row come from several lives. */
 function pastsBefore(row: RestoreCase): readonly Past<Scene, RestoreCase>[] {
@@ -112,8 +115,11 @@ lab('7a', 'persistence', () => {
     }, [NOTHING_YET, ...LIVES], (scene, row) => restore(scene, row, 'later'));
 
     scenario('a log is restored after none, one or all of its entries were replaced', {
-      points: 0.05, servers: 3, name: 'none-one-all', cases: EDGES.length,
-    }, scene => restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves'));
+      points: 0.05, servers: 3, name: 'none-one-all', cases: EDGES.length + 1,
+    }, scene => {
+      if (scene.seed > EDGES.length) return restoreAwkwardCommands(scene);
+      return restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves');
+    });
 
     scenario('tens of thousands of records are read back', {
       points: 0.02, name: 'extreme-disk', cases: 2,

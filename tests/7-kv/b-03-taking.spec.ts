@@ -9,9 +9,8 @@ import {expectVote} from '../../harness/protocols/raft/checks/answers';
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
-import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {expectSnapshot, whileCatchingUp, whileTaking} from './b-expectations';
-import {SNAPSHOT_TRIALS} from './b-extremes';
+import {SNAPSHOT_TRIALS, expectSnapshotsAtExtremes} from './b-extremes';
 import {expectBehind, leadWithout} from './b-restart';
 import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
 
@@ -211,7 +210,7 @@ lab('7b', 'snapshots', () => {
 
     scenario('a snapshot may hold any JSON value, and end at any index', {
       points: 0.03, name: 'extreme-snapshots', cases: SNAPSHOT_TRIALS.length,
-    }, scene => expectAtExtremes(scene, SNAPSHOT_TRIALS[scene.seed - 1]!));
+    }, expectSnapshotsAtExtremes);
 
     scenario('a snapshot from the leader survives a restart too', {
       name: 'a-server-that-was-sent-its-snapshot',

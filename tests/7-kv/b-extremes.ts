@@ -5,8 +5,13 @@
  * Read next: harness/scenario/extremes.ts.
  */
 import type {InstallSnapshotArguments, Json} from '../../harness/raft/messages';
-import {BEFORE_WRAPS, shortJson, wants, withLateNumber} from '../../harness/scenario/extremes';
-import type {Trial, TrialStep} from '../../harness/scenario/extremes';
+import {AWKWARD_VALUES} from '../../harness/scenario';
+import type {Scene} from '../../harness/scenario';
+import {
+  BEFORE_WRAPS, expectAtExtremes, shortJson, wants, withLateNumber,
+} from '../../harness/scenario/extremes';
+import type {Extremes, Trial, TrialStep} from '../../harness/scenario/extremes';
+import {runWithValues} from '../1-log/lost-key';
 import {BECOME_LEADER, storeEntries} from '../3-replication/extremes';
 import {commitUpTo, learnAndTake} from '../4-commit/extremes';
 import {START, restartWith, restartWithBatch, storeBatch} from './a-extremes';
@@ -71,6 +76,20 @@ export const SNAPSHOT_TRIALS: readonly Trial[] = [
   AWKWARD_SNAPSHOTS, VERY_LATE_SNAPSHOTS, VERY_LONG_TAILS,
   ...BEFORE_WRAPS.map(lateNumber => withLateNumber(LATE_INDEXES, lateNumber)),
 ];
+
+export function expectSnapshotsAtExtremes(scene: Scene): Promise<void> {
+  const trial = SNAPSHOT_TRIALS[scene.seed - 1]!;
+  if (trial !== AWKWARD_SNAPSHOTS) return expectAtExtremes(scene, trial);
+  return runWithValues(scene, {values: AWKWARD_VALUES}, (current, values) =>
+    expectAtExtremes(current, withValues(trial, values)));
+}
+
+/** Returns the same trial with other awkward values. The modest run stays as it is. */
+function withValues(trial: Trial, values: readonly Json[]): Trial {
+  const adjust = (sizes: Extremes): Extremes =>
+    sizes.values === AWKWARD_VALUES ? {...sizes, values} : sizes;
+  return {...trial, steps: sizes => trial.steps(adjust(sizes))};
+}
 
 /** The candidate's last entry has the same term as the voter's, so the index decides. */
 function askForVote(

@@ -7,6 +7,7 @@ import {
 } from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import {message} from '../2-network/frame-stream';
+import {runWithValues} from '../1-log/lost-key';
 import {whyLeftOpen, whyNotWritten} from './d-connection-causes';
 import {lastFacts, PARTS, TransportStory, words} from './d-transport';
 import {
@@ -165,25 +166,25 @@ lab('7d', 'runtime', () => {
 
     scenario('unusual messages arrive after a long idle time, while another server is down', {
       points: 0.03, name: 'transport-varied',
-    }, async scene => {
-      const story = new TransportStory(scene, {real: 3});
+    }, scene => runWithValues(scene, {values: AWKWARD_VALUES}, async (current, values) => {
+      const story = new TransportStory(current, {real: 3});
       await story.crash('S3');
       for (const silenceMs of [0, SCALES[0]!.outageMs]) {
-        await passTime(scene.world, silenceMs);
-        for (const value of AWKWARD_VALUES) {
+        await passTime(current.world, silenceMs);
+        for (const value of values) {
           for (const to of ['S3', 'S2']) story.send('S1', to, value);
           await story.pass(10);
         }
       }
       await story.pass(100);
 
-      const sent = AWKWARD_VALUES.map(value => ({from: 'S1', message: value}));
+      const sent = values.map(value => ({from: 'S1', message: value}));
       await story.expectDelivered('S2', [...sent, ...sent], {
         ...ARRIVES,
         hint: 'Only the first frame of a connection is an introduction. Is every later one ' +
           'delivered, whatever it contains, and however long the connection was silent?',
       });
-    });
+    }));
 
     scenario('a server is reached again, however often it has refused', {
       points: 0.02, name: 'transport-never-gives-up',

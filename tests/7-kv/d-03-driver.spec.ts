@@ -8,6 +8,7 @@ import {
 } from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import type {MachineEffect} from '../../harness/raft';
+import {runWithValues} from '../1-log/lost-key';
 import {DriverStory} from './d-driver';
 import {append, arm, result, rewrite, send, sync} from './d-words';
 
@@ -177,23 +178,23 @@ lab('7d', 'runtime', () => {
 
     scenario('no message is sent too early or lost, however slow the disk is', {
       points: 0.05, name: 'slow-disk', cases: 2,
-    }, async scene => {
-      const {count, outageMs: syncMs} = SCALES[scene.seed - 1]!;
-      const driver = new DriverStory(scene, {syncMs}).start({kind: 'arm', atMs: 100 * syncMs});
+    }, scene => runWithValues(scene, {values: AWKWARD_VALUES}, async (current, values) => {
+      const {count, outageMs: syncMs} = SCALES[current.seed - 1]!;
+      const driver = new DriverStory(current, {syncMs}).start({kind: 'arm', atMs: 100 * syncMs});
       driver.call(write);
       await driver.pass(5);
       for (let n = 0; n < count; n++) {
-        const value = AWKWARD_VALUES[n % AWKWARD_VALUES.length]!;
+        const value = values[n % values.length]!;
         driver.call(callId => [
           {kind: 'append', record: value}, sync, {kind: 'send', to: 'S2', message: value},
           {kind: 'result', callId, value},
         ]);
       }
-      driver.receive('last', {kind: 'rewrite', records: AWKWARD_VALUES}, send('done'));
+      driver.receive('last', {kind: 'rewrite', records: values}, send('done'));
 
-      for (let writes = 0; writes < 5; writes++) await passTime(scene.world, syncMs + 10);
+      for (let writes = 0; writes < 5; writes++) await passTime(current.world, syncMs + 10);
 
       await driver.expectAllDone();
-    });
+    }));
   });
 });

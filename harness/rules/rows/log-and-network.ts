@@ -14,6 +14,10 @@ const ONLY_ERRORS: readonly RuleCase[] = [
     when: 'all messages come out, and only an error is reported wrongly',
   },
 ];
+const AT_THE_LIMIT: RuleCase = {
+  form: /^limit$/, harm: 'progress',
+  when: 'a frame at the size limit is reported as oversize, and all other messages come out',
+};
 
 export const LOG_AND_NETWORK_RULES = {
   'all-entries-are-added': {
@@ -59,6 +63,10 @@ export const LOG_AND_NETWORK_RULES = {
   'entries-have-two-fields': {
     title: 'The log adds an extra field to an entry',
     harm: 'nothing', functions: ['log.append', 'log.appendEntries'],
+  },
+  'keeps-a-key-named-proto': {
+    title: 'A copy of a value loses a key named __proto__',
+    harm: 'progress',
   },
   'leader-wins-a-conflict': {
     title: 'The log keeps its own entry in a conflict with the leader\'s',
@@ -153,13 +161,13 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'frames-come-back-in-order': {
     title: 'The decoder does not return the frames that the stream holds',
-    harm: 'data', functions: ['framing.push'], cases: ONLY_ERRORS,
+    harm: 'data', functions: ['framing.push'], cases: [...ONLY_ERRORS, AT_THE_LIMIT],
   },
   'frames-cost-no-others': {
     title: 'The decoder misreads a stream that has an oversize frame in it',
     harm: 'data',
     functions: ['framing.push', userOf('framing', 'frameBytesMax')],
-    cases: ONLY_ERRORS,
+    cases: [...ONLY_ERRORS, AT_THE_LIMIT],
   },
   'frames-have-length-and-json': {
     title: 'The encoder writes a frame with the wrong length or body',

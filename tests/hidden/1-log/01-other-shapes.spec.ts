@@ -6,7 +6,8 @@
 import {hiddenLab, scenario, section} from '../../../harness/scenario';
 import type {Json, LogEntry} from '../../../harness/raft';
 import {expectLongRequest} from './long-request';
-import {LogScript} from '../../1-log/log-script';
+import {COPYING_FUNCTIONS, LogScript} from '../../1-log/log-script';
+import {runWithValues} from '../../1-log/lost-key';
 
 const options = {points: 1, module: 'log'};
 const entries: readonly LogEntry[] = [
@@ -45,15 +46,17 @@ hiddenLab(1, 'log', () => {
 
     scenario('a command may have any keys, also names such as __proto__', {
       ...options, name: 'keys-of-javascript',
-    }, async ({object}) => {
+    }, async scene => {
       const names = ['__proto__', 'constructor', 'toString', 'length', '', '0'];
-      const odd = names.map((name): LogEntry => ({
-        term: 4, command: JSON.parse(`{${JSON.stringify(name)}: {"inner": [1]}}`) as Json,
-      }));
-      await new LogScript(object).appendAll(odd).holdsEntries(odd, 'whole').run();
-      await new LogScript(object).start('1')
-        .keep('odd', odd as readonly object[] as Json[]).appendKept('1/1', 'odd', odd)
-        .holdsEntries([{term: 1, command: '1/1'}, ...odd], 'whole').run();
+      const values = names.map(name => Object.fromEntries([[name, {inner: [1]}]]));
+      const test = {values, functions: COPYING_FUNCTIONS};
+      await runWithValues(scene, test, async ({object}, commands) => {
+        const odd = commands.map((command): LogEntry => ({term: 4, command}));
+        await new LogScript(object).appendAll(odd).holdsEntries(odd, 'whole').run();
+        await new LogScript(object).start('1')
+          .keep('odd', odd as readonly object[] as Json[]).appendKept('1/1', 'odd', odd)
+          .holdsEntries([{term: 1, command: '1/1'}, ...odd], 'whole').run();
+      });
     });
 
     scenario('terms are compared as numbers, however many digits they have', {

@@ -315,7 +315,7 @@ function checkWhole`],
   },
   'loses-odd-keys': {
     mistake: 'copies a command field by field, and loses what is called __proto__',
-    harms: 'data',
+    harms: 'progress',
     edits: [
       [`
   return Object.freeze(Object.fromEntries(
@@ -325,8 +325,9 @@ function checkWhole`],
   for (const [key, field] of Object.entries(value)) copy[key] = frozenJson(field);
   return Object.freeze(copy);`],
     ],
-    caughtBy: ['keys-of-javascript', 'commands'],
-    says: /RaftLog/,
+    caughtBy: ['keys-of-javascript', 'commands', 'awkward-copies'],
+    says: /lost a key named __proto__/,
+    hint: /structuredClone/,
   },
   'takes-frozen-for-safe': {
     mistake: 'keeps the caller\'s entry if that is frozen, though its command is not',

@@ -10,6 +10,16 @@ const ofNetwork = mutantsOf(2, 'network.ts', {
     caughtBy: ['any-scale'],
     says: /^S2 did not receive message 10001 of 12000/,
   },
+  'copies-by-assignment': {
+    mistake: 'Copies a message with Object.assign, and loses a key named __proto__.',
+    harms: 'progress',
+    edits: [['message: JSON.parse(packet.text) as Json};', `
+      message: JSON.parse(packet.text, (_key, part) =>
+        part?.constructor === Object ? Object.assign({}, part) : part) as Json};`]],
+    caughtBy: ['awkward-copies', 'any-json'],
+    says: /lost a key named __proto__/,
+    hint: /structuredClone/,
+  },
 });
 
 const ofFraming = mutantsOf(2, 'framing.ts', {
