@@ -156,9 +156,10 @@ function describeMissingCap(unsafeCount: number, run: ClassGrades['run']): reado
   ];
 }
 
-function explainHowToGetCourseRules({policy, policyFile}: ClassGrades['run']): string {
+function explainHowToGetCourseRules(run: ClassGrades['run']): string {
+  const {policy, policyDigest, policyFile} = run;
   // Older journals have a policy without the name of its file.
-  const hasPolicy = policyFile !== undefined || digestOf(policy) !== digestOf(DEFAULT_POLICY);
+  const hasPolicy = policyFile !== undefined || policyDigest !== digestOf(DEFAULT_POLICY);
   if (!hasPolicy) {
     return `To get both, copy ${pathForCaller(SHIPPED_POLICY)}, and name your copy with --policy.`;
   }

@@ -31,7 +31,7 @@ const FAILED = {verdict: 'failed', rule: 'slip'} as const;
 const UNSAFE = {verdict: 'failed', rule: 'loss', broke: ['one-vote']} as const;
 const UNWRITTEN = {verdict: 'not written'} as const;
 
-/** Of 10 points, the hidden tests have 2. Each of the four steps is worth 2 step points. */
+/** The hidden tests have 2 of the 10 points. Each of the four steps is worth 2 step points. */
 const TESTS = {
   a1: {step: 2, weight: 0.25}, a2: {step: 2, weight: 0.25},
   b1: {step: 3, weight: 0.25}, b2: {step: 3, weight: 0.25},

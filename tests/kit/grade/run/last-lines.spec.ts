@@ -9,7 +9,8 @@ import {makeCourse} from '../../../../harness/instructor/commands/course-new';
 import {sayWhatIsNext} from '../../../../harness/instructor/commands/grade-report';
 import {setUpReporting} from '../../../../harness/instructor/commands/grade-reporting';
 import {SAMPLE_POLICY} from '../../../../harness/instructor/grader/make-samples';
-import type {RunLine} from '../../../../harness/instructor/journal/journal';
+import {policyLine} from '../../../../harness/instructor/journal/last-policy';
+import type {PolicyFrom} from '../../../../harness/instructor/journal/last-policy';
 import type {LabGrade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/points/policy';
 import {readRules} from '../../../../harness/instructor/points/policy-file';
@@ -32,8 +33,9 @@ describe('the last lines of grade', () => {
     removeFolder(out);
   });
 
-  function lastLines(lab: LabGrade, run: Partial<RunLine> = {}): Promise<string> {
-    const graded = {run: madeRun(['kim'], run), grades: [madeGrade('kim', {labs: [lab]})]};
+  function lastLines(lab: LabGrade, from: Partial<PolicyFrom> = {}): Promise<string> {
+    const run = madeRun(['kim'], policyLine({policy: DEFAULT_POLICY, ...from}));
+    const graded = {run, grades: [madeGrade('kim', {labs: [lab]})]};
     return printedBy(() => sayWhatIsNext(graded, setUpReporting({out}), {doubts: []}));
   }
 
@@ -66,8 +68,8 @@ describe('the last lines of grade', () => {
 
   it('show the shipped policy\'s fields to a user who has a policy', async () => {
     const shipped: unknown = JSON.parse(fs.readFileSync(SHIPPED_POLICY, 'utf8'));
-    for (const run of [{policyFile: 'empty.json'}, {policy: {...DEFAULT_POLICY, seeds: 9}}]) {
-      const advice = await lastLines(UNSAFE, run);
+    for (const from of [{policyFile: 'empty.json'}, {policy: {...DEFAULT_POLICY, seeds: 9}}]) {
+      const advice = await lastLines(UNSAFE, from);
       expect(JSON.parse(/\{.*\}/.exec(advice)![0])).to.deep.equal(shipped);
       expect(advice).to.include(EARLIER_LABS).and.not.include('copy');
     }
