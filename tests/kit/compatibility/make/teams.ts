@@ -9,17 +9,11 @@
  * has that of s10, and calls her work a draft, which the last act confirms.
  * Read next: ../README.md, which says how to call it; ../rules.long.spec.ts, which reads it.
  */
-import {execFileSync} from 'node:child_process';
-import fs from 'node:fs';
 import path from 'node:path';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {writeFilesInto} from '../../../../harness/system/write-files';
-import {makeScratchFolder} from '../../submission/scratch-folder';
-import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
+import {CourseMaker} from './course-maker';
 
-const KEPT = ['course.json', 'students.csv', 'pairs.csv', 'results/journal.jsonl'];
 const SETTINGS = {
   timeZone: 'Europe/Berlin', seeds: 1,
   hiddenSeeds: {count: 0, secret: DEFAULT_POLICY.hiddenSeeds.secret},
@@ -32,35 +26,6 @@ const SETTINGS_OF_SCHEMA_10 = {
 };
 const SUBMITTED = 'Submitted for grading';
 const EXTENDED = 'Extension granted until: Friday, 13 November 2020, 12:00 PM';
-
-class CourseMaker {
-  readonly root = makeScratchFolder('flotilla-teams-');
-  readonly folder = path.join(this.root, 'course');
-
-  constructor(private readonly kit: string) {}
-
-  write(name: string, text: string): void {
-    writeFilesInto(this.root, [[name, Buffer.from(text)]]);
-  }
-
-  handInLab1(folder: string): void {
-    const log = fs.readFileSync(path.join(this.kit, 'reference/log.ts'), 'utf8');
-    this.write(`${folder}/log.ts`, log);
-  }
-
-  /** Runs a command of `course`, and returns what it has printed. */
-  run(words: readonly string[], cwd = this.folder): string {
-    const program = path.join(this.kit, 'harness/cli/flotilla.js');
-    const printed =
-      execFileSync(process.execPath, [program, 'course', ...words], {cwd, encoding: 'utf8'});
-    process.stdout.write(printed);
-    return printed;
-  }
-
-  grade(lab: string, download: string, options: readonly string[]): void {
-    this.run(['grade', lab, `../${download}`, ...options, '--jobs', '1', '--anyway']);
-  }
-}
 
 function startCourse(maker: CourseMaker, isSchema10: boolean): void {
   const ids = Array.from({length: isSchema10 ? 10 : 8}, (_, n) => `s${n + 1}`);
@@ -109,16 +74,10 @@ function addActsOfSchema10(maker: CourseMaker): void {
 
 async function makeTeamsFixture(kit: string, archive: string, isSchema10: boolean): Promise<void> {
   const maker = new CourseMaker(kit);
-  const {root, folder} = maker;
   startCourse(maker, isSchema10);
   gradeChangingPairs(maker);
   if (isSchema10) addActsOfSchema10(maker);
-  for (const name of filesBelow(folder)) {
-    if (!KEPT.includes(name)) fs.rmSync(path.join(folder, name));
-  }
-  fs.mkdirSync(path.dirname(archive), {recursive: true});
-  await pack(folder, archive);
-  removeFolder(root);
+  await maker.packInto(archive);
 }
 
 const [kit = '', name = '', teams] = process.argv.slice(2);

@@ -65,6 +65,8 @@ describe('a policy file', () => {
       'hunt'],
     [{labs: {election: {}}}, 'labs.election: a lab goes by its number, such as "5"'],
     [{labs: {99: {points: 1}}}, `labs.99: there is no lab 99; the labs are ${LABS}`],
+    [{stepPoints: [3, 99]}, `stepPoints: there is no lab 99; the labs are ${LABS}`],
+    [{stepPoints: true}, 'stepPoints: takes a list of labs, such as [3, 4, 5, 7], not true'],
     [{labs: {5: {points: -1}}}, 'labs.5.points: takes a number of points, 0 or more, not -1'],
     [{labs: {5: {due: '2026-11-30T23:59:00'}}}, 'labs.5.due: takes a moment with its offset, ' +
       `${SUCH_AS}, not "2026-11-30T23:59:00"`],
@@ -123,6 +125,14 @@ describe('a policy file', () => {
       'reveal.scenarios.5-nothing',
     ]);
     expect(mistakes({labs: 9, reveal: [], visibility: {scenarios: 'x'}})).to.have.length(3);
+  });
+
+  it('may give step points only to a lab whose tests all have a step', () => {
+    const file = path.join(folder, 'steps.json');
+    fs.writeFileSync(file, '{"stepPoints": [4]}');
+    const lab = allLabs().find(({number}) => number === 4)!;
+    expect(() => readPolicy(file, [{...lab, testsByStep: {}}]))
+      .to.throw(/stepPoints: the test 4-\S+ has no step; give it one in testsByStep of labs\/4-/);
   });
 
   it('that is no JSON, or not there, is told', () => {
