@@ -28,7 +28,9 @@ export interface AskedChoice {
 }
 
 /** @throws UnknownLab */
-export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
+export function carriedChoice(
+  asked: AskedChoice, last?: Pick<LastRelease, 'files' | 'labs'>,
+): Choice {
   const before = last === undefined ? undefined : choiceBehind(last);
   const labs = last === undefined ? asked.labs
     : [...last.labs, ...asked.labs === undefined ? [] : [asked.labs]].join(',');

@@ -10,7 +10,7 @@ import {
   allLabs, coreLabs, findLab, findGraded, isSearched, needsOf, UnknownLab, withNeeded,
 } from '../../scenario/labs';
 import type {Lab, NamedLab} from '../../scenario/labs';
-import {NEW_COURSE_STEP_POINTS} from '../points/policy';
+import {USUAL_STEP_LABS} from '../../scenario/step-points';
 
 export interface Choice {
   /** In order; never empty. */
@@ -59,7 +59,7 @@ export interface OwnedFile {
 /** Says how a copy counts points. A learner has no course, but gets a new one's step points. */
 export function scoringOf({labs, course, isSelfStudy}: Choice): Course | undefined {
   if (course !== undefined || isSelfStudy !== true) return course;
-  const withSteps = labs.filter(({number}) => NEW_COURSE_STEP_POINTS.includes(number));
+  const withSteps = labs.filter(({number}) => USUAL_STEP_LABS.includes(number));
   return Object.fromEntries(withSteps.map(({number, points}) =>
     [number, {points, share: 1, hasStepPoints: true}]));
 }

@@ -5,7 +5,6 @@ import {choose} from '../../../harness/instructor/handout/choice';
 import type {Choice} from '../../../harness/instructor/handout/choice';
 import {handoutPage} from '../../../harness/instructor/handout/pages';
 import {changesOfLab} from '../../../harness/instructor/handout/release-changes';
-import type {LastRelease} from '../../../harness/instructor/handout/releases';
 import {studentPackage} from '../../../harness/instructor/handout/student-package';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
@@ -38,11 +37,10 @@ describe('the step points of a copy', () => {
     expect(handoutPage(alone)).to.include('In labs 3 and 4, each step with graded tests');
     const packageText = JSON.stringify(studentPackage(alone, []));
     const files = new Map([['package.json', Buffer.from(packageText)]]);
-    const last = {files, labs: [1, 3, 4]} as unknown as LastRelease;
     const updated = carriedChoice({
       labs: undefined, unlock: [], comments: undefined, assistant: undefined, hunts: false,
       courseFor: undefined,
-    }, last);
+    }, {files, labs: [1, 3, 4]});
     expect(updated.isSelfStudy).to.equal(true);
     expect(listStepLabs(updated)).to.deep.equal([3, 4]);
   });
