@@ -66,6 +66,7 @@ export const part: Part = {
     'harness/instructor/people/roster-correction.ts': 'It dates the journal.',
     'harness/instructor/reports/running-page.ts': 'It shows how long a run has taken.',
     'harness/instructor/grader/sandbox/captured.ts': 'It limits the time of a process.',
+    'harness/instructor/grader/sandbox/failed-start.ts': 'It limits the wait for a last message.',
     'harness/instructor/grader/sandbox/process-shortage.ts': 'It watches running processes.',
     'harness/instructor/grader/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',
     'harness/instructor/grader/sandbox/place.ts': 'It removes old folders.',

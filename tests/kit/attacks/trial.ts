@@ -212,8 +212,8 @@ function makeCheap(stage: Stage, {id, usesUp}: Aim): Stage {
   }
   if (usesUp === 'the type check') {
     const start = stage.start.bind(stage);
-    stage.start = (program, stdio) =>
-      start(program.limits === CHECKER ? {...program, limits: SHORT_CHECKER} : program, stdio);
+    stage.start = program =>
+      start(program.limits === CHECKER ? {...program, limits: SHORT_CHECKER} : program);
   }
   return stage;
 }

@@ -34,19 +34,20 @@ for (const usesDeno of [true, false]) {
 
     it('is the kit\'s problem if it ends at its start, and gets no successor', async () => {
       const start = stage.start.bind(stage);
-      stage.start = (program, stdio) => start({...program, arguments: ['--unknown']}, stdio);
+      stage.start = program => start({...program, arguments: ['--unknown']});
 
       const death = await stage.newHost().whatRan().catch(String);
 
       expect(death).to.match(/ended at its start \(code \d+\)/);
       expect(await findError()).to.be.instanceOf(FailedStart);
       expect(() => stage.newHost()).to.throw(FailedStart, usesDeno ? 'under Deno' : 'under Node');
+      expect(() => stage.newHost()).to.throw('--unknown');
     });
 
     it('is not the kit\'s problem if it ends after its start, before any answer', async () => {
       const start = stage.start.bind(stage);
-      stage.start = (program, stdio) => {
-        const started = start(program, stdio);
+      stage.start = program => {
+        const started = start(program);
         started.child.stdin.write('This line is no JSON.\n');
         return started;
       };

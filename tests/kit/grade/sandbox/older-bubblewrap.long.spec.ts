@@ -8,8 +8,6 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {buffer} from 'node:stream/consumers';
-import type {Readable} from 'node:stream';
 import {sandboxLines} from '../../../../harness/instructor/grader/sandbox-tier';
 import {confinementsBy} from '../../../../harness/instructor/grader/sandbox/confinement';
 import {SERVERS} from '../../../../harness/instructor/grader/sandbox/limits';
@@ -53,14 +51,12 @@ exec ${real} "$@"
 async function saidByUnshare(stage: Stage): Promise<string> {
   const unshare = {outside: findTool('unshare'), inside: '/bin/unshare'};
   const {heapMb: _heap, ...limits} = SERVERS;
-  const {child, gone} = stage.start({
+  const {stderr, gone} = stage.start({
     executable: unshare, arguments: ['--user', '/bin/unshare', '--version'], mounts: [],
     limits,
-  }, ['pipe', 'pipe', 'pipe']);
-  const stderr = child.stdio[2] as Readable | null;
-  const said = await buffer(stderr!);
+  });
   await gone;
-  return said.toString().trim();
+  return (await stderr).trim();
 }
 
 describe('a sandbox by an older bubblewrap', function older() {
