@@ -40,7 +40,7 @@ lab(1, 'log', () => {
       cases: REQUESTS.length + 2 + LATE_REQUESTS.length,
     }, async scene => {
       const {object, seed} = scene;
-      if (seed === REQUESTS.length + 2) return expectLongRequest(object);
+      if (seed === REQUESTS.length + 2) return expectLongRequest(object, scene);
       if (seed === REQUESTS.length + 1) return expectAtExtremes(scene, VERY_LONG_LOG);
       const {repeated, replaced, added, term} =
         REQUESTS[seed - 1] ?? LATE_REQUESTS[seed - REQUESTS.length - 3]!;

@@ -6,6 +6,7 @@
  * Read next: 05-long-logs.spec.ts.
  */
 import {isDeepStrictEqual} from '../../harness/host/surroundings';
+import type {AnyScene} from '../../harness/scenario/definition';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/scenario';
 import {announceWork} from '../../harness/scenario/watched-test';
@@ -14,9 +15,24 @@ import {withoutAddedFields} from './log-notation';
 import {compareAnswer, shownAnswer} from './log-verdicts';
 
 const COUNT = 150_000;
+const TRIAL_BOX = 'a log that gets a short request';
 
-/** @throws LabFailure 'contract' */
-export async function expectLongRequest(object: ScriptedObject): Promise<void> {
+type Scene = Pick<AnyScene, 'world' | 'addBox'>;
+
+/** Such a log is correct, but this request would take it minutes. */
+async function copiesForEachEntry({world, addBox}: Scene): Promise<boolean> {
+  addBox('longLog', TRIAL_BOX, [TRIAL_BOX]);
+  const answer = world.call(TRIAL_BOX, 'copiesForEachEntry', {});
+  await world.run(world.nowMs);
+  return answer.value === 'true';
+}
+
+/**
+ * @param scene lets a log that copies itself for each entry pass without the request.
+ * @throws LabFailure 'contract'
+ */
+export async function expectLongRequest(object: ScriptedObject, scene?: Scene): Promise<void> {
+  if (scene !== undefined && await copiesForEachEntry(scene)) return;
   announceWork(`a request with ${COUNT} entries`);
   const entries = Array.from({length: COUNT}, () => ({term: 1, command: 0}));
   // In steps: what it takes to carry so much there is not the log's to answer for.

@@ -4,6 +4,7 @@
  * Read next: direct-guest.ts, which runs the cases.
  */
 import type {GuestContext} from '../../host/guest';
+import type {Log} from '../../raft/log-interface';
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
 import {CallCounts} from './call-counts';
@@ -21,19 +22,29 @@ const CALL_IN_TEXT = /^(?:\w+ = |.*: )?(\w+)\(/;
 type Arguments<Method> = Method extends (...values: infer Values) => unknown ? Values : never;
 type Returned<Method> = Method extends (...values: never) => infer Result ? Result : never;
 
+interface LogFile {
+  readonly RaftLog: new () => Log;
+}
+
 /** A stretch of a case has a reason for its expectations, or is its set-up, or both. */
 interface Stretch {
   readonly why?: string | undefined;
   readonly situation?: string | undefined;
 }
 
-interface CaseBox extends Pick<GuestContext, 'beginLongWork' | 'noteWrongCall'> {
+interface CaseBox extends Pick<GuestContext, 'beginLongWork' | 'noteWrongCall' | 'progress'> {
   /** Ends the box, so that the student's code cannot catch the failure and go on. */
   readonly stopAt?: (overrun: Overrun) => void;
 }
 
 /** The student's code reaches the surroundings through these methods of a server. */
 const COUNTED_METHODS = ['send', 'append', 'startElection', 'resetElectionTimer'];
+
+/** A log that is drawn with more characters has thousands of entries. */
+const SHORT_LOG_LENGTH_MAX = 10_000;
+
+/** Ends a case without a verdict. */
+export class CaseSkipped extends Error {}
 
 /** Ends a case at its first mismatch. */
 export class CaseFailed extends Error {
@@ -105,7 +116,9 @@ export class CaseRun {
     const {testServer} =
       require('../testing/test-server') as typeof import('../testing/test-server');
     const {self = 'S1', servers = 3, role = 'follower', log = '', ...others} = options;
-    const server = this.named('server', testServer(options));
+    const make = (): TestServer => testServer(options);
+    const isLong = log.length > SHORT_LOG_LENGTH_MAX;
+    const server = this.named('server', isLong ? this.fillLongLog(make) : make());
     const {noteWrongCall = () => undefined} = this.box;
     Object.defineProperties(server, Object.getOwnPropertyDescriptors(standIns));
     Object.defineProperty(server, 'noteWrongCall', {value: noteWrongCall});
@@ -118,6 +131,12 @@ export class CaseRun {
       ...role === 'candidate' && {votesGranted: [...votesGranted]},
     });
     return server;
+  }
+
+  /** Ends the case without a verdict if a very long request would take a correct log minutes. */
+  skipIfLogCopiesItself(): void {
+    const {RaftLog} = this.load<LogFile>('log');
+    if (loadWorkMeter().copiesForEachEntry(RaftLog)) throw new CaseSkipped();
   }
 
   /** Makes calls show this argument by a name, such as 'server', and not by its contents. */
@@ -254,6 +273,14 @@ export class CaseRun {
     throw new CaseFailed({name, actual: String(count), expected, why});
   }
 
+  /** A correct log may copy itself for each entry. A very long one then takes too long to fill. */
+  private fillLongLog(make: () => TestServer): TestServer {
+    const {WorkMeter} = loadWorkMeter();
+    const server = new WorkMeter(this.load<LogFile>('log').RaftLog, this.box.progress).run(make);
+    if (server === null) throw new CaseSkipped();
+    return server;
+  }
+
   private countMethod(server: TestServer, name: string): void {
     const method = Reflect.get(server, name) as (...values: unknown[]) => unknown;
     const things = name === 'send' ? 'messages' : `calls of server.${name}`;
@@ -331,6 +358,10 @@ export class CaseRun {
     const shown = values.map(value => this.namesByValue.get(value) ?? asCode(value));
     return `${name}(${shown.join(', ')})`;
   }
+}
+
+function loadWorkMeter(): typeof import('../long-life/work-meter') {
+  return require('../long-life/work-meter') as typeof import('../long-life/work-meter');
 }
 
 function inWords({name, actual, expected}: Difference): Mismatch {

@@ -6,7 +6,7 @@
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
 import {path, root} from '../../host/surroundings';
-import {CaseFailed, CaseRun} from './case-run';
+import {CaseFailed, CaseRun, CaseSkipped} from './case-run';
 import type {CaseStory, Overrun} from './case-story';
 import type {DirectTest} from './direct-test';
 import type {DirectAnswer, DirectNews, DirectRequest} from './direct-types';
@@ -65,8 +65,8 @@ async function runCases(context: GuestContext, request: DirectRequest): Promise<
       await cases[position]!(run);
     } catch (error) {
       const assertion = readTestsAssertion(error, file, run.reason);
-      if (assertion === undefined) throw error;
-      return {assertion};
+      if (assertion !== undefined) return {assertion};
+      if (!(error instanceof CaseSkipped)) throw error;
     }
     report({passedCase: position});
     if (tellsStory || run.hasWaited) break;

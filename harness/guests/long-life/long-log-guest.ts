@@ -7,13 +7,14 @@ import type {AppendEntriesArguments} from '#raft';
 import {RaftLog} from '#solution/log';
 import type {Guest, GuestContext} from '../../host/guest';
 import {answerLongCalls} from './long-work';
-import {WorkMeter, storeInPieces} from './work-meter';
+import {WorkMeter, copiesForEachEntry, storeInPieces} from './work-meter';
 import type {NewEntries} from './work-meter';
 
 export function boot(context: GuestContext): Guest {
   const meter = new WorkMeter(RaftLog, context.progress);
   const log = new RaftLog();
   return answerLongCalls(context, {
+    copiesForEachEntry: () => copiesForEachEntry(RaftLog),
     storeEntries: (entries: NewEntries) => meter.run(() => {
       storeInPieces(log, entries);
       return {lastIndex: log.lastIndex};

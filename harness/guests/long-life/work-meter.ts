@@ -3,7 +3,7 @@
  *
  * Code that copies the log for each entry is slow but correct. Its work is counted and not timed,
  * so it gets the same verdict on every machine: none.
- * Promises: each use of the log says that the input gets somewhere.
+ * Promises: within `run`, each use of the log says that the input gets somewhere.
  * Does not: see copies that a log makes of an array in a #private field.
  * Read next: long-log-guest.ts, long-server-guest.ts.
  */
@@ -14,10 +14,12 @@ import {ENTRIES_MOST} from '../../raft/given/pieces';
 const STEPS_MAX = 300_000;
 /** Copying this many elements of an array counts as much as looking at an entry. */
 const COPIED_PER_STEP = 100;
+const TRIAL_ENTRY_COUNT = 20;
 const METERED_METHODS = ['termAt', 'entryAt', 'entriesFrom', 'append', 'appendEntries'] as const;
 
 export class WorkMeter {
   private steps = 0;
+  private isCounting = false;
 
   /** @param log the class of this box alone, so no other box is changed. */
   constructor(log: {readonly prototype: object}, private readonly progress?: () => void) {
@@ -37,6 +39,7 @@ export class WorkMeter {
   }
 
   spend(steps: number): void {
+    if (!this.isCounting) return;
     this.progress?.();
     this.steps += steps;
     if (this.steps > STEPS_MAX) throw new Error('this takes too long to be tested');
@@ -45,21 +48,50 @@ export class WorkMeter {
   /** Returns the result of some work, or null if it took too many steps. */
   run<Result>(work: () => Result): Result | null {
     this.steps = 0;
+    this.isCounting = true;
     try {
       const result = work();
       return this.steps > STEPS_MAX ? null : result;
     } catch (error) {
       if (this.steps > STEPS_MAX) return null;
       throw error;
+    } finally {
+      this.isCounting = false;
     }
   }
 }
 
-/** Charges a log each time it replaces one of its arrays with a longer one. */
-function watchCopies(log: Log, spend: (steps: number) => void): void {
+/**
+ * True if a request may make a log copy itself for each entry. A log whose array is hidden may do
+ * so in each call of its `append`.
+ */
+export function copiesForEachEntry(RaftLog: new () => Log): boolean {
+  let copies = 0;
+  const countCopy = (): number => copies++;
+  try {
+    const log = new RaftLog();
+    if (!watchCopies(log, countCopy)) {
+      const append = log.append.bind(log);
+      log.append = entry => {
+        countCopy();
+        return append(entry);
+      };
+    }
+    log.appendEntries(0, 0, makeEntries(0, {term: 1, count: TRIAL_ENTRY_COUNT}));
+  } catch {
+    // The test that asks will meet the same error.
+    return false;
+  }
+  return copies >= TRIAL_ENTRY_COUNT;
+}
+
+/** Charges a log each time it replaces an array with a longer one. False if it shows no array. */
+function watchCopies(log: Log, spend: (steps: number) => void): boolean {
+  let hasArray = false;
   for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(log))) {
     let held: unknown = field.value;
     if (!Array.isArray(held) || field.writable !== true) continue;
+    hasArray = true;
     Reflect.defineProperty(log, name, {
       get: () => held,
       set: (next: unknown) => {
@@ -70,6 +102,7 @@ function watchCopies(log: Log, spend: (steps: number) => void): void {
       },
     });
   }
+  return hasArray;
 }
 
 export interface NewEntries {

@@ -47,6 +47,7 @@ function readTerms(log: Log): readonly number[] {
 
 /** Sends very many entries of term 2, which follow the entry 1/1. */
 function sendLongRequest(run: CaseRun, log: Log): void {
+  run.skipIfLogCopiesItself();
   run.beginLongWork?.();
   const entries = new Array<LogEntry>(LONG_REQUEST_COUNT).fill({term: 2, command: 0});
   run.named(`${LONG_REQUEST_COUNT} entries of term 2`, entries);

@@ -78,6 +78,6 @@ hiddenLab(1, 'log', () => {
   section('§7', 'long requests', () => {
     scenario('one request may bring a very long log', {
       ...options, name: 'long-request',
-    }, ({object}) => expectLongRequest(object));
+    }, scene => expectLongRequest(scene.object, scene));
   });
 });

@@ -18,6 +18,7 @@ import type {Subject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {alternativesOf} from '../alternatives/all-alternatives';
 import {allFreedoms, groupsOf, layOver} from '../freedoms/lay-over';
+import {editedText} from '../mutants/edited-text';
 import {layOver as layOverEdits} from '../mutants/lay-over';
 import {hasDirectTests} from '../mutants/steps/own-steps';
 import {stagedSolution} from './staged-solution';
@@ -83,6 +84,39 @@ describe('direct tests', () => {
       edits: [{find, replace}],
     });
     const test = registry.find(findLab('2'), 'direct-every-message');
+    expect(await failures([test], subject)).to.eql([]);
+  });
+
+  const COPIES_IN_APPEND = ['entries.push(frozenCopy(entry));',
+    'entries = [...this.entries, frozenCopy(entry)];'] as const;
+  const LONG_TESTS = {
+    1: ['direct-long-request', 'direct-long-replacement', 'direct-long-tail', 'any-number'],
+    3: ['direct-request'], 4: ['direct-learns'],
+  };
+  const withCopyingLog = (name: string, statement: string, field = 'entries'): Subject => {
+    const file = path.join(folder, name, 'log.ts');
+    fs.mkdirSync(path.dirname(file));
+    fs.writeFileSync(file, editedText(readKitFile('reference/log.ts'), [
+      COPIES_IN_APPEND, ['added) this.entries.push(entry);', `added) ${statement}`],
+    ], name).replace('private entries', field).replaceAll('this.entries', `this.${field}`));
+    return {...findSubject('reference'), name, overlay: {'log.ts': file}};
+  };
+
+  for (const [name, statement] of Object.entries({
+    'copies-in-append': 'this.entries.push(entry);',
+    'appends-each-entry': 'this.append(entry);',
+    'copies-in-a-loop': 'this.entries = [...this.entries, entry];',
+  })) {
+    it(`with very long logs accept a log that copies its array: ${name}`, async () => {
+      const tests = Object.entries(LONG_TESTS).flatMap(([lab, names]) =>
+        names.map(test => registry.find(findLab(lab), test)));
+      expect(await failures(tests, withCopyingLog(name, statement))).to.eql([]);
+    });
+  }
+
+  it('with a very long request accept a log that copies a #private array', async () => {
+    const subject = withCopyingLog('hides-its-array', 'this.append(entry);', '#entries');
+    const test = registry.find(findLab('1'), 'direct-long-request');
     expect(await failures([test], subject)).to.eql([]);
   });
 
