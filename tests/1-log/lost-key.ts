@@ -14,7 +14,7 @@ import type {Scene} from '../../harness/scenario';
 import {shortJson} from '../../harness/scenario/extremes';
 import {protectedBy} from '../../harness/scenario/protection';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {CodeName, Comparison, FailureParts} from '../../harness/world/lab-failure';
+import type {CodeName, Comparison, Fact, FailureParts} from '../../harness/world/lab-failure';
 
 export interface ValueTest {
   readonly values: readonly Json[];
@@ -26,6 +26,7 @@ type ValueSteps = (scene: Scene, values: readonly Json[]) => Promise<void>;
 
 /** Assigning an object to the key sets the prototype, and a box refuses that with these words. */
 const REPLACED_PROTOTYPE = 'an object whose __proto__ was replaced';
+const PASSES_RENAMED: Fact = {who: 'the test', what: 'passes if this key has another name'};
 
 /** Runs a test's steps with values of which some have a key named __proto__. @throws LabFailure */
 export async function runWithValues(
@@ -44,7 +45,7 @@ export async function runWithValues(
   for (const value of values.filter(hasProtoKey)) {
     const loss = await findKeyLoss(runAgain([value]));
     if (loss === undefined) continue;
-    const facts = [{who: 'the value', what: shortJson(value)}];
+    const facts = [{who: 'the value', what: shortJson(value)}, PASSES_RENAMED];
     failure = {...describeKeyLoss(loss, functions), facts};
   }
   throw new LabFailure(failure);
@@ -109,11 +110,11 @@ function describeKeyLoss(
     kind: 'contract',
     rule: 'keeps-a-key-named-proto',
     claim: 'Your code lost a key named __proto__ — a copy of a value must keep all its keys.',
+    facts: [PASSES_RENAMED],
     compared,
     why: {
       source: 'harness/raft/messages.ts',
-      text: 'A command or a message may be any JSON value, and any string may be a key in it. ' +
-        'The same steps passed when this key had another name.',
+      text: 'A command or a message may be any JSON value, and any string may be a key in it.',
     },
     hint: 'Do you copy objects with `copy[key] = value` or Object.assign? Neither creates a key ' +
       'named __proto__. structuredClone(value) makes a deep copy that keeps it.',

@@ -16,7 +16,7 @@ const ONLY_ERRORS: readonly RuleCase[] = [
 ];
 const AT_THE_LIMIT: RuleCase = {
   form: /^limit$/, harm: 'progress',
-  when: 'a frame at the size limit is reported as oversize, and all other messages come out',
+  when: 'only a frame at the size limit is refused, as oversize',
 };
 
 export const LOG_AND_NETWORK_RULES = {

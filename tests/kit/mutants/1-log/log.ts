@@ -102,6 +102,17 @@ function checkIndex(`],
     caughtBy: ['figure7-3', 'figure7-4', 'append'],
     says: /wrong result for entriesFrom\(1\)/,
   },
+  'no-array-past-the-end': {
+    mistake: 'entriesFrom returns undefined in place of an empty array',
+    harms: 'progress',
+    edits: [
+      ['    return this.entries.slice(this.positionOf(index));', `
+    if (index > this.lastIndex) return undefined!;
+    return this.entries.slice(this.positionOf(index));`],
+    ],
+    caughtBy: ['empty'],
+    says: /answered entriesFrom\(1\) with undefined/,
+  },
   'L-lends-array': {
     mistake: 'entriesFrom(1) hands out the array in which the entries are kept',
     harms: 'data',
