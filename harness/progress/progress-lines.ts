@@ -5,7 +5,6 @@
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
-import {stepGainInWords} from '../scenario/step-point-words';
 import {testCommandHere} from '../system/npm-test';
 import {alignColumns, counted, wrap} from '../world/text-layout';
 import type {FinaleSetting} from './finale-lines';
@@ -61,7 +60,7 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   let row = `${unitWord(standing).padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
   const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
-  if (standing.stepGain) notes.push(stepGainInWords(unit.lab.number, standing.stepGain));
+  notes.push(...describeStepGain(standing));
   if (standing.isCapped) notes.push('capped by your course, because this code can lose data');
   if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
     notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
@@ -79,6 +78,14 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   const colour = {done: paint.green, changed: paint.bold, begun: paint.bold, waiting: String};
   const heading = colour[unitWord(standing)](tidy(row.trimEnd(), look));
   return [heading, ...below.map(line => tidy(`         ${line}`, look))];
+}
+
+/** Every test run loads this file, and few of them need these words. */
+function describeStepGain({unit, stepGain}: Standing): readonly string[] {
+  if (stepGain === undefined) return [];
+  const {stepGainInWords} =
+    require('../scenario/step-point-words') as typeof import('../scenario/step-point-words');
+  return [stepGainInWords(unit.lab.number, stepGain)];
 }
 
 function stepRow(tally: Standing['steps'][number], standing: Standing): string[] {

@@ -8,7 +8,6 @@ import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
-import {stepGainInWords} from '../scenario/step-point-words';
 import {groupedBy} from '../system/grouped-by';
 import {alignColumns} from '../world/text-layout';
 import type {PlainTest} from './plain-test';
@@ -44,7 +43,11 @@ export function pointLines(
 }
 
 export function stepGainLines(tests: readonly (ScenarioResult | NotRun)[]): readonly string[] {
-  return listStepGainsAtHome(tests).map(gain => stepGainInWords(gain.lab, gain));
+  const gains = listStepGainsAtHome(tests);
+  if (gains.length === 0) return [];
+  const {stepGainInWords} =
+    require('../scenario/step-point-words') as typeof import('../scenario/step-point-words');
+  return gains.map(gain => stepGainInWords(gain.lab, gain));
 }
 
 /** Full points beside a failure would look like a mistake. */
