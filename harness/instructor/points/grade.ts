@@ -101,6 +101,8 @@ export interface LabGrade {
   readonly scenarios: readonly ScenarioGrade[];
   /** The rules that protect data and broke in its scenarios; absent if none. */
   readonly safetyBroken?: readonly string[];
+  /** The policy's cap, even if it took nothing. Absent if there is none, or if nothing broke. */
+  readonly safetyCap?: {readonly share: number; readonly isByPart: boolean};
   /** Where the policy lets an unsafe lab earn only so much, and its scenarios came to more. */
   readonly capped?: Capped;
   /** The points that step points add to those of `scenarios`, per part. Absent if none. */

@@ -80,6 +80,7 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
   const isOwn = parts.every(({own, better}) => better === own);
   const broke = inSafetyOrder(parts.flatMap(({better}) => better.broke));
   const capped = capOver(parts, found);
+  const share = broke.length === 0 ? undefined : policy.safety?.labAtMost;
   const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned, stepGains}}) => {
     const forTests = stepGains.reduce((rest, {kept}) => rest - kept, earned);
     // Schema 1 kept the sum in whole cents.
@@ -103,6 +104,7 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
     scenarios: tests,
     ...broke.length === 0 ? {} : {safetyBroken: broke},
+    ...share !== undefined && {safetyCap: {share, isByPart: found.isByPart === true}},
     ...gains.length > 0 && {stepGains: gains},
     ...definedFields({fixFirst, capped, brokenEarlier: nameBrokenLabs(found, policy)}),
   };

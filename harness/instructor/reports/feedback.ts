@@ -134,12 +134,14 @@ function withBroken(
 export function scoreSeenTests(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
   const shown = lab.scenarios.filter(test => seen.has(test.visibility));
   if (shown.length === lab.scenarios.length) return lab;
-  const {capped: _capped, stepGains: _gains, handIns: _handIns, ...rest} = withBroken(lab, shown);
+  const {
+    safetyCap, capped: _capped, stepGains: _gains, handIns: _handIns, ...rest
+  } = withBroken(lab, shown);
   // A cap without parts covers the whole lab.
-  const isByPart = lab.capped?.parts !== undefined;
+  const isByPart = safetyCap?.isByPart === true;
   const parts = [...groupedBy(lab.scenarios, ({part = ''}) => (isByPart ? part : ''))]
     .map(([letter, tests]) => scoreSeenPart(lab, {letter, tests}, seen));
-  const scenarios = lab.capped === undefined ? shown : shown.map(test =>
+  const scenarios = safetyCap === undefined ? shown : shown.map(test =>
     withPointsUnderCap(test, parts.find(({tests}) => tests.includes(test))!));
   const stepGains = parts.flatMap(part => part.stepGains)
     .map(gain => ({...gain, points: exactPoints(gain.points), kept: exactPoints(gain.kept)}));
@@ -157,7 +159,7 @@ export function scoreSeenTests(lab: LabGrade, seen: ReadonlySet<Visibility>): La
 
 /** Step points follow from all public tests of a part, so they are left out while one is unseen. */
 function scoreSeenPart(
-  {capped}: LabGrade, {letter, tests: all}: Pick<SeenPart, 'letter' | 'tests'>,
+  {safetyCap}: LabGrade, {letter, tests: all}: Pick<SeenPart, 'letter' | 'tests'>,
   seen: ReadonlySet<Visibility>,
 ): SeenPart {
   const tests = all.filter(test => seen.has(test.visibility));
@@ -169,10 +171,7 @@ function scoreSeenPart(
     canLoseData: broke !== undefined,
     step: partsWithoutSteps.has(part) ? undefined : step,
   }));
-  const limit = capped?.parts === undefined
-    ? capped : capped.parts.find(({part}) => part === letter);
-  const cap = limit && limit.atMost / sumOf(all, 'pointsMost');
-  return {letter, tests, ...scorePart(scored, {cap})};
+  return {letter, tests, ...scorePart(scored, {cap: safetyCap?.share})};
 }
 
 /** The cap takes step points first. The passed tests share what it leaves beside them. */

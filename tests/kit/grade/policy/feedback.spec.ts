@@ -83,6 +83,7 @@ describe('feedback', () => {
       const factor = isPassed ? 0.5 : 1;
       return madeGrade('kim', {labs: [{
         ...madeLab(5, 10, 30), safetyBroken: ['Log Matching'],
+        safetyCap: {share: 1 / 3, isByPart: false},
         ...isPassed ? {capped: {points: 20, atMost: 10}} : {},
         scenarios: [
           madeScenario({points: 10 * factor}),

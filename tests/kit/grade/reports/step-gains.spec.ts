@@ -136,6 +136,12 @@ describe('step points beside tests that are not shown', () => {
     expect(correction).to.include({score: -0.9, visibility: 'hidden'});
   });
 
+  it('are capped alike, whether or not unseen tests keep the lab below the cap', () => {
+    const below = lab3({...CAPPED, h1: FAILED, h2: FAILED}, UNSEEN);
+    expect(below.labs[0]!.capped).to.equal(undefined);
+    expect(feedbackOf(below)).to.deep.equal(feedbackOf(lab3(CAPPED, UNSEEN)));
+  });
+
   it('are left out while a public test is not shown', () => {
     const grade = lab3(UNFINISHED, {a1: 'hidden'});
     expect(feedbackOf(grade).total).to.equal(0.75);
