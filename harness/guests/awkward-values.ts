@@ -79,10 +79,9 @@ export const AWKWARD_VALUES: readonly Json[] =
 
 /** Gives every key named __proto__ an ordinary name of the same length. */
 export function withProtoKeyRenamed(value: Json): Json {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(withProtoKeyRenamed);
-  return Object.fromEntries(Object.entries(value).map(([key, field]) =>
-    [key === PROTO_KEY ? '__plain__' : key, withProtoKeyRenamed(field)]));
+  const text = JSON.stringify(value);
+  const key = `"${PROTO_KEY}":`;
+  return text.includes(key) ? JSON.parse(text.replaceAll(key, '"__plain__":')) as Json : value;
 }
 
 /** A way from a value to an array or object inside it. The empty way leads to the value itself. */

@@ -12,7 +12,6 @@ import {isRecord} from '../../harness/host/json';
 import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Scene} from '../../harness/scenario';
 import {shortJson} from '../../harness/scenario/extremes';
-import {protectedBy} from '../../harness/scenario/protection';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {CodeName, Comparison, Fact, FailureParts} from '../../harness/world/lab-failure';
 
@@ -72,6 +71,8 @@ function fitsKeyLoss(parts: FailureParts): boolean {
   if (texts.some(text => text.includes(REPLACED_PROTOTYPE))) return true;
   if (compared !== undefined) return differsFirstByKey(compared);
   // Some checks say that data was changed, but do not give the two values.
+  const {protectedBy} = require('../../harness/scenario/protection') as
+    typeof import('../../harness/scenario/protection');
   return protectedBy(parts) === 'data';
 }
 
