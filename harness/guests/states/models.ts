@@ -5,7 +5,7 @@
  * states come to an end.
  * Read next: explorer.ts.
  */
-import {DEALT_VALUES} from '../awkward-values';
+import {VALUES_TO_COPY} from '../awkward-values';
 
 export interface NamedModel {
   readonly initialState: unknown;
@@ -172,7 +172,7 @@ const stairs = model<number>(0, ['up'], step => Math.min(step + 1, STEPS));
 
 export const MODELS: Readonly<Record<string, NamedModel>> = {
   lock, ferry, commit, vote, switches, lamps, printer, vase, field, stairs,
-  lookalikes: ring(LOOKALIKES, 'next'), oddities: ring(DEALT_VALUES, ''),
+  lookalikes: ring(LOOKALIKES, 'next'), oddities: ring(VALUES_TO_COPY, ''),
   stone: model('a stone', [], state => state),
 };
 
