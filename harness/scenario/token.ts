@@ -38,8 +38,14 @@ const CHANGED_STORIES: ReadonlySet<string> = new Set([
 
 const BEFORE_VERSION_0_10 = /^0\.\d\./;
 
-/** These stories of lab 6 were shorter before version 0.10.0. */
-const LENGTHENED_STORIES: ReadonlySet<string> = new Set(['read-old-answer', 'read-two-minorities']);
+/** These tests, each with its lab, had other runs before version 0.10.0. */
+const CHANGED_IN_0_10: ReadonlySet<string> = new Set([
+  // These stories were shorter.
+  '6-read-old-answer', '6-read-two-minorities',
+  // These random tests could draw a value with a key named __proto__.
+  '2-random-streams', '3-varied', '4-varied', '5-varied', '6-varied', '7-varied-restarts',
+  '7-varied-snapshots',
+]);
 
 export interface Token {
   readonly lab: number;
@@ -57,7 +63,7 @@ export function replaysExactly(
 ): boolean {
   if (version === kitVersion()) return true;
   if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
-  if (lab === 6 && LENGTHENED_STORIES.has(name) && BEFORE_VERSION_0_10.test(version)) return false;
+  if (CHANGED_IN_0_10.has(`${lab}-${name}`) && BEFORE_VERSION_0_10.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }
