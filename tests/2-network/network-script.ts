@@ -15,7 +15,9 @@ import {counted} from '../../harness/world/text-layout';
 import type {Bounds} from './bounds';
 import {findHiddenDifference} from './first-difference';
 import {NetworkVerbs} from './network-verbs';
-import {compareLists, eventWords, listWords, receivedWords, symptomOf} from './network-words';
+import {
+  compareLists, eventWords, listWords, receivedWords, senderAndMessage, symptomOf,
+} from './network-words';
 import type {Received} from './network-words';
 import {shown, written} from './recorded-script';
 import {IN_ORDER} from './rules';
@@ -267,8 +269,7 @@ export class NetworkScript extends NetworkVerbs {
   private judge(
     server: string, returned: readonly Received[], awaited: readonly Received[], rule: Rule,
   ): void {
-    // A network may add fields of its own beside these two.
-    const received = returned.map(({from, message}) => ({from, message}));
+    const received = returned.map(senderAndMessage);
     const symptom = compareLists(received, awaited);
     if (symptom === undefined) return;
     // In every test, messages in a wrong order break a rule of their own.

@@ -36,8 +36,14 @@ export function eventWords({what, from, to, message}: NetworkEvent): string {
 export function compareLists(
   found: readonly Received[], awaited: readonly Received[],
 ): Symptom | undefined {
-  if (isDeepStrictEqual(found, awaited)) return undefined;
-  return symptomOf(found.map(canonical), awaited.map(canonical));
+  const [mine, right] = [found.map(senderAndMessage), awaited.map(senderAndMessage)];
+  if (isDeepStrictEqual(mine, right)) return undefined;
+  return symptomOf(mine.map(canonical), right.map(canonical));
+}
+
+/** A network may add fields of its own beside these two. */
+export function senderAndMessage({from, message}: Received): Received {
+  return {from, message};
 }
 
 /** More than awaited, fewer, the same in another order, or something else. */

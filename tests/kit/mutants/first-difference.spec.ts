@@ -5,6 +5,7 @@ import type {Json} from '../../../harness/raft';
 import {isDeepStrictEqual} from '../../../harness/host/surroundings';
 import type {Sides} from '../../2-network/first-difference';
 import {contrastBytes, contrastFrames} from '../../2-network/frame-words';
+import {compareLists} from '../../2-network/network-words';
 
 const LONG_TEXT = 'x'.repeat(100);
 
@@ -41,6 +42,12 @@ describe('the first difference of two lists', () => {
     const bytes = (last: number): Uint8Array => Uint8Array.of(...new Uint8Array(30), last);
     expect(contrastBytes(bytes(1), bytes(2)))
       .to.deep.equal({found: 'after 30 equal bytes: 01', awaited: 'after 30 equal bytes: 02'});
+  });
+
+  it('is not a field that a network adds beside the sender and the message', () => {
+    const awaited = {from: 'S1', message: 'a'};
+    const found = {...awaited, arrivedAtMs: 5};
+    expect(compareLists([found], [awaited])).to.equal(undefined);
   });
 
   it('never reads the same on both sides', () => {
