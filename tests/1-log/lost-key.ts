@@ -31,6 +31,7 @@ const PASSES_RENAMED: Fact = {who: 'the test', what: 'passes if this key has ano
 export async function runWithValues(
   scene: Scene, {values, functions}: ValueTest, steps: ValueSteps,
 ): Promise<void> {
+  if (!values.some(hasProtoKey)) return steps(scene, values);
   const firstLoss = await findKeyLoss(steps(scene, values));
   if (firstLoss === undefined) return;
 

@@ -65,7 +65,7 @@ export const LOG_AND_NETWORK_RULES = {
     harm: 'nothing', functions: ['log.append', 'log.appendEntries'],
   },
   'keeps-a-key-named-proto': {
-    title: 'A copy of a value loses a key named __proto__',
+    title: 'A copy of a value loses a key that JavaScript treats specially',
     harm: 'progress',
   },
   'leader-wins-a-conflict': {
