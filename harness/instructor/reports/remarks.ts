@@ -97,7 +97,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
     ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
     ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
-    ...labs.flatMap(lab => [...listStepSentences(lab), ...capInWords(lab)]),
+    ...labs.flatMap(explainLabPoints),
     ...ownDueDates.map(date => dueDateInWords(date, grade)),
     ...adjustmentsInWords(withoutRubric(grade)),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
@@ -198,6 +198,11 @@ function dueDateInWords({lab, dueAt, because}: OwnDueDate, {timeZone}: Grade): s
 }
 
 /** The rule that broke is left out where its test may not tell. */
+/** Says why a lab's points are not the sum of its passed tests. */
+export function explainLabPoints(lab: LabGrade): readonly string[] {
+  return [...listStepSentences(lab), ...capInWords(lab)];
+}
+
 function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): readonly string[] {
   if (capped === undefined) return [];
   const sentence = (name: string, {points, atMost}: Capped, broken: readonly string[]): string =>

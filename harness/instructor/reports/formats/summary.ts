@@ -15,9 +15,9 @@ import {noticesOnBrokenLabs} from '../broken-earlier';
 import {refusalSentences} from '../lab-states';
 import {
   CLAIM_LENGTH_MAX, NOT_GRADED_YET, SHARED_ONLY, adjustmentsInWords, checksumLines,
-  commentInWords, findWorstProblem, remarksOn, suspectLabel, unfinishedLines, withoutRubric,
+  commentInWords, explainLabPoints, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
+  withoutRubric,
 } from '../remarks';
-import {listStepSentences} from '../step-gains';
 import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -58,7 +58,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
 /** Summarizes the part that a group shares, which has no total. */
 export function summarizeSharedPart(shared: Grade): string {
   const notes = [
-    ...refusalSentences(shared), ...shared.labs.flatMap(listStepSentences),
+    ...refusalSentences(shared), ...shared.labs.flatMap(explainLabPoints),
     ...adjustmentsInWords(withoutRubric(shared)),
   ];
   return [

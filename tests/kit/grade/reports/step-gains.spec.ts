@@ -80,6 +80,11 @@ describe('step points in reports', () => {
     expect(summarizeSharedPart(grade)).to.include(REASON);
   });
 
+  it('are followed by the cap that they mention, in a group\'s text too', () => {
+    expect(summarizeSharedPart(lab3(CAPPED)))
+      .to.match(/add 1.25 to lab 3 before the cap.*\n\nLab 3 earns at most 7 points/);
+  });
+
   it('have one line on the student\'s page, and on the class page', () => {
     expect(pageText(grade, 'feedback/kim.html').split(REASON)).to.have.length(2);
     expect(pageText(grade, 'report/index.html')).to.include(REASON);
