@@ -26,13 +26,14 @@ import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
 import {readGivenFile} from '../people/lists/given-file';
-import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS} from '../points/policy';
+import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {WALL_TIME} from '../points/policy-file';
 import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
 import {allLabs} from '../../scenario/labs';
 import {nameNumbers} from '../../scenario/step-point-words';
+import {USUAL_STEP_LABS} from '../../scenario/step-points';
 import {hasStepForEveryTest} from '../../scenario/test-step';
 import {copyFolder} from '../../system/copy-folder';
 import {shellWord} from '../../system/shell-option';
@@ -232,7 +233,7 @@ function withNewCourseRules(policy: Policy): Policy {
 /** An instructor's kit may lack one of these labs, or have another in its place. */
 function listUsualStepLabs(): readonly number[] {
   const withSteps = allLabs().filter(hasStepForEveryTest).map(({number}) => number);
-  return NEW_COURSE_STEP_POINTS.filter(number => withSteps.includes(number));
+  return USUAL_STEP_LABS.filter(number => withSteps.includes(number));
 }
 
 function notesOnStepPoints({stepPoints}: Policy): readonly string[] {

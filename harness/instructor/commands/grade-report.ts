@@ -7,11 +7,10 @@ import path from 'node:path';
 import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
+import {USUAL_STEP_LABS} from '../../scenario/step-points';
 import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
-import {
-  DEFAULT_POLICY, digestOf, hasOpenSeeds, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS,
-} from '../points/policy';
+import {DEFAULT_POLICY, digestOf, hasOpenSeeds, NEW_COURSE_CAP} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
@@ -163,7 +162,7 @@ function explainHowToGetCourseRules(run: ClassGrades['run']): string {
   if (!hasPolicy) {
     return `To get both, copy ${pathForCaller(SHIPPED_POLICY)}, and name your copy with --policy.`;
   }
-  const labs = policy.stepPoints ?? NEW_COURSE_STEP_POINTS;
+  const labs = policy.stepPoints ?? USUAL_STEP_LABS;
   return 'To get both, your policy file (--policy) needs these fields: ' +
     `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}, "stepPoints": [${labs.join(', ')}]}`;
 }

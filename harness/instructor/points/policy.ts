@@ -7,7 +7,6 @@
  */
 import crypto from 'node:crypto';
 import type {Languages} from '../../programs/languages';
-import {USUAL_STEP_LABS} from '../../scenario/step-points';
 import {gradesSnapshots, leftOutLabs} from './left-out-labs';
 
 /** A kit refuses a journal with a newer version of the rules. */
@@ -171,8 +170,6 @@ export interface ColumnPolicy {
 
 /** `course new` sets `safety.labAtMost` to this. Without a policy there is no cap. */
 export const NEW_COURSE_CAP = 0.7;
-/** `course new` sets `stepPoints` to this. Without a policy there are no step points. */
-export const NEW_COURSE_STEP_POINTS = USUAL_STEP_LABS;
 
 export const DEFAULT_POLICY: Policy = {
   rulesVersion: RULES_VERSION,

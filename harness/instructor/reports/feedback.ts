@@ -55,7 +55,7 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   });
   const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sumOf(parts, 'points'));
-  const unseen = sum(whole.labs.map((lab, n) => lab.pointsMost - labs[n]!.pointsMost));
+  const unseen = sumOf(whole.labs, 'pointsMost') - sumOf(labs, 'pointsMost');
   const lost = sumOf(late, 'points') + whole.typePenalty -
     pointsByHand({...whole, labs, late});
   return {
@@ -232,8 +232,4 @@ function bare(verdict: ScenarioGrade, number: number): ScenarioGrade {
 function withoutSource(text: string, token = HIDDEN_TESTS): string {
   return text.split('\n').filter(line => !line.includes(HIDDEN_TESTS) && !line.includes(token))
     .join('\n');
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }

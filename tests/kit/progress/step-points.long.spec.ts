@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import {weightsOf} from '../../../harness/instructor/grader/engine/lab-found';
 import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {DEFAULT_POLICY, NEW_COURSE_STEP_POINTS} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import type {Policy} from '../../../harness/instructor/points/policy';
 import {labGrade} from '../../../harness/instructor/points/settle-lab';
 import {readKitFile} from '../../../harness/parts/kit-files';
@@ -25,12 +25,13 @@ import type {ScoredTest} from '../../../harness/scenario/points';
 import {registry} from '../../../harness/scenario/registry';
 import {describeScenario, resultOfRun} from '../../../harness/scenario/results';
 import {stepGainInWords} from '../../../harness/scenario/step-point-words';
+import {USUAL_STEP_LABS} from '../../../harness/scenario/step-points';
 import {findStepOfTest} from '../../../harness/scenario/test-step';
 import {foundLab, foundScenario} from '../grade/run/made-grades';
 
 type Passes = (test: ScenarioDefinition, position: number) => boolean;
 
-const WITH_STEPS: Policy = {...DEFAULT_POLICY, stepPoints: NEW_COURSE_STEP_POINTS};
+const WITH_STEPS: Policy = {...DEFAULT_POLICY, stepPoints: USUAL_STEP_LABS};
 const PUBLIC_SHARE = 1 - DEFAULT_POLICY.hiddenShare;
 const RUNS = {seed: 1, numRuns: 20};
 
@@ -150,7 +151,7 @@ describe('step points in lab 4, after two of its four steps', () => {
   });
 });
 
-for (const lab of NEW_COURSE_STEP_POINTS.map(number => findLab(String(number)))) {
+for (const lab of USUAL_STEP_LABS.map(number => findLab(String(number)))) {
   describe(`the step points of lab ${lab.number}`, () => {
     it('give each test the step that its page gives it', () => {
       for (const unit of unitsOf([lab], readKitFile)) {

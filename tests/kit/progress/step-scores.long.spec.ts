@@ -10,9 +10,8 @@ import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {inMacrotask} from '../../../harness/host/macrotask';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {
-  DEFAULT_POLICY, NEW_COURSE_CAP, NEW_COURSE_STEP_POINTS,
-} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../../../harness/instructor/points/policy';
+import {USUAL_STEP_LABS} from '../../../harness/scenario/step-points';
 import {pointsAtHome} from '../../../harness/scenario/home-score';
 import {findGraded} from '../../../harness/scenario/labs';
 import type {NamedLab} from '../../../harness/scenario/labs';
@@ -59,7 +58,7 @@ function scoreBothWays({lab}: NamedLab, results: readonly ScenarioResult[]): Per
     const policy = {...DEFAULT_POLICY, safety: {labAtMost: NEW_COURSE_CAP}, stepPoints};
     return Math.round(100 * pointsAtHome(results, courseFrom(policy, [lab])) / addPoints(results));
   };
-  return {plain: score([]), withSteps: score(NEW_COURSE_STEP_POINTS)};
+  return {plain: score([]), withSteps: score(USUAL_STEP_LABS)};
 }
 
 function fillInConstants(stage: string, {lab, part}: NamedLab, constants: typeof CONSTANTS): void {
@@ -119,7 +118,7 @@ describe('the score of an unfinished lab', () => {
     });
   }
 
-  const withStepPoints = UNITS.filter(id => NEW_COURSE_STEP_POINTS.includes(parseInt(id, 10)));
+  const withStepPoints = UNITS.filter(id => USUAL_STEP_LABS.includes(parseInt(id, 10)));
   for (const id of withStepPoints) {
     it(`gains next to nothing from constants in lab ${id}`, async () => {
       const unit = findGraded(id);
