@@ -87,8 +87,14 @@ describe('direct tests', () => {
     expect(await failures([test], subject)).to.eql([]);
   });
 
-  const COPIES_IN_APPEND = ['entries.push(frozenCopy(entry));',
-    'entries = [...this.entries, frozenCopy(entry)];'] as const;
+  /** These runs have no clock, so the log itself fails if it has to copy too much. */
+  const COPYING_MEMBERS = `
+    private copiedCount = 0;
+    private addByCopying(entry: LogEntry): void {
+      this.copiedCount += this.entries.length;
+      if (this.copiedCount > 100_000_000) throw new Error('this would take too long');
+      this.entries = [...this.entries, entry];
+    }`;
   const LONG_TESTS = {
     1: ['direct-long-request', 'direct-long-replacement', 'direct-long-tail', 'any-number'],
     3: ['direct-request'], 4: ['direct-learns'],
@@ -97,7 +103,9 @@ describe('direct tests', () => {
     const file = path.join(folder, name, 'log.ts');
     fs.mkdirSync(path.dirname(file));
     fs.writeFileSync(file, editedText(readKitFile('reference/log.ts'), [
-      COPIES_IN_APPEND, ['added) this.entries.push(entry);', `added) ${statement}`],
+      ['implements Log {', `implements Log {${COPYING_MEMBERS}`],
+      ['this.entries.push(frozenCopy(entry));', 'this.addByCopying(frozenCopy(entry));'],
+      ['added) this.entries.push(entry);', `added) ${statement}`],
     ], name).replace('private entries', field).replaceAll('this.entries', `this.${field}`));
     return {...findSubject('reference'), name, overlay: {'log.ts': file}};
   };
@@ -105,7 +113,7 @@ describe('direct tests', () => {
   for (const [name, statement] of Object.entries({
     'copies-in-append': 'this.entries.push(entry);',
     'appends-each-entry': 'this.append(entry);',
-    'copies-in-a-loop': 'this.entries = [...this.entries, entry];',
+    'copies-in-a-loop': 'this.addByCopying(entry);',
   })) {
     it(`with very long logs accept a log that copies its array: ${name}`, async () => {
       const tests = Object.entries(LONG_TESTS).flatMap(([lab, names]) =>
