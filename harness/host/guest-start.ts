@@ -22,11 +22,10 @@ export function startGuest(options: ProcessHostOptions, heapMb: number): GuestPr
   const given = modes.length > 0 ? [String(inputCpuMs ?? ''), ...modes]
     : inputCpuMs === undefined ? [] : [String(inputCpuMs)];
   if (elsewhere?.usesDeno === true) given.push(describeNode());
-  const stdio: ['pipe', 'pipe', 'ignore'] = ['pipe', 'pipe', 'ignore'];
-  return elsewhere?.start(given, stdio) ?? spawn(process.execPath, [
+  return elsewhere?.start(given) ?? spawn(process.execPath, [
     `--max-old-space-size=${heapMb}`, ...flagsOfGuest(isUnguarded),
     options.guestFile ?? path.join(__dirname, 'process-guest.js'), ...given,
-  ], {stdio, env: environment()});
+  ], {stdio: ['pipe', 'pipe', 'ignore'], env: environment()});
 }
 
 /**

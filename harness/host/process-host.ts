@@ -51,7 +51,7 @@ export interface ProcessHostOptions {
 export interface Elsewhere {
   readonly usesDeno?: boolean;
   /** Starts process-guest.js there. It may be called again once that process is gone. */
-  start(options: readonly string[], stdio: readonly ('pipe' | 'ignore')[]): GuestProcess;
+  start(options: readonly string[]): GuestProcess;
   /** Reports a process that has ended by itself, before it could run any code of a box. */
   failedToStart?(reason: string): void | Promise<void>;
   /** What a file of this side is called there. @throws Error if it is not there. */

@@ -22,9 +22,8 @@ describe('worlds that share a process', () => {
   let lines = 0;
   let child: ChildProcessByStdio<Writable, Readable, null> | undefined;
   const host = new StartedOnUse('process', () => new ProcessHost({elsewhere: {
-    start: (options, stdio) => {
-      child = spawn(process.execPath, [GUEST, ...options], {stdio: [...stdio]}) as
-        ChildProcessByStdio<Writable, Readable, null>;
+    start: options => {
+      child = spawn(process.execPath, [GUEST, ...options], {stdio: ['pipe', 'pipe', 'ignore']});
       const write = child.stdin.write.bind(child.stdin) as (line: string) => boolean;
       child.stdin.write = (line: string) => {
         lines++;

@@ -3,7 +3,7 @@
  *
  * Promises: the script may read its mounts and set its time zone, and has no other permission.
  * Deno enforces that outside JavaScript. It reads no settings, and has no folder to keep data in.
- * Danger: Deno's stderr must stay unread while a submission runs. For an uncaught error, it quotes
+ * Danger: never show Deno's stderr once submitted code has run. For an uncaught error, it quotes
  * a line of any file that the code claims to come from.
  * Read next: deno-inside.js, which runs first; probe.ts, which tries the wall.
  */

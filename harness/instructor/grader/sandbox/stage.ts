@@ -246,7 +246,7 @@ export interface Started {
   kill(): void;
   /** Settled once nothing of it runs. */
   readonly gone: Promise<void>;
-  /** The beginning of its stderr. Submitted code can write there, once it runs. */
+  /** The beginning of its stderr. Show it only if no submitted code has run, as deno.ts says. */
   readonly stderr: Promise<string>;
 }
 
