@@ -10,7 +10,7 @@ import {registry} from '../scenario/registry';
 import type {RunOptions} from '../scenario/run';
 import {Sparing, kindsOff, readSpared} from '../scenario/sparing';
 import type {Subject} from '../scenario/subject';
-import {crashedAfterPrints} from '../scenario/token';
+import {crashedAfterPrints, dealtProtoKey} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {ownScenarios} from './own-scenarios';
 import {WrongUse} from '../system/wrong-use';
@@ -18,13 +18,14 @@ import {WrongUse} from '../system/wrong-use';
 /** Returns the options that bring back a token's run, such as the faults that it spares. */
 export function sparedBy(
   token: Token, definition: ScenarioDefinition,
-): Pick<RunOptions, 'off' | 'sparing' | 'crashesAfterPrints'> {
+): Pick<RunOptions, 'off' | 'sparing' | 'crashesAfterPrints' | 'dealsProtoKey'> {
   const {off, spared: code} = token;
-  const crashesAfterPrints = crashedAfterPrints(token);
-  if (code === undefined) return {off, crashesAfterPrints};
+  const asBefore =
+    {crashesAfterPrints: crashedAfterPrints(token), dealsProtoKey: dealtProtoKey(token)};
+  if (code === undefined) return {off, ...asBefore};
   const spared = readSpared(code);
   if (spared === undefined) throw new WrongUse(`"${code}" in the token is cut off or mistyped`);
-  return {off: kindsOff(definition, spared), sparing: new Sparing(spared), crashesAfterPrints};
+  return {off: kindsOff(definition, spared), sparing: new Sparing(spared), ...asBefore};
 }
 
 /** Of the labs, or a student's own. @throws WrongUse if there is none. */

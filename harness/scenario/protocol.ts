@@ -8,6 +8,7 @@
  * Read next: rig.ts, which sets the stage; docs/own-lab.md.
  */
 import type {BoxId, BoxSpec} from '../host/box';
+import type {Json} from '../raft/messages';
 import type {Act, Protocol as SearchProtocol} from '../search/protocol';
 import type {OwnActs} from '../stories/play-story';
 import type {OwnLines, Story} from '../stories/story';
@@ -25,6 +26,8 @@ export interface Ground {
   readonly world: World;
   readonly seed: number;
   readonly lab: number;
+  /** The values that a varied world deals out. */
+  readonly dealtValues?: readonly Json[];
   /**
    * A box around the subject's files.
    * @param program within `harness/guests/`: 'paxos/server.ts'.

@@ -5,7 +5,9 @@
  * their protocol, which sets the stage.
  * Read next: open-world.ts; protocol.ts.
  */
+import {DEALT_VALUES, VALUES_TO_COPY} from '../guests/awkward-values';
 import {readActs} from '../protocols';
+import type {Json} from '../raft/messages';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
 import type {StoryPlayer} from '../stories/play-story';
 import {Chance} from '../world/chance';
@@ -70,7 +72,7 @@ export class Rig {
       world, seed: run.seed, rows: () => stage.rows(),
       detailsOf: server => stage.detailsOf?.(server) ?? {},
       studentTests: studentTestsOf(run), chance: new Chance(seed, 'test'),
-      variation: new Variation(options, seed),
+      variation: new Variation(options, seed, dealtValuesOf(run)),
       crashPoints: new CrashPoints(world, crashAt),
       story: lines => this.play(lines),
       allows: fault => !world.network.off.has(fault),
@@ -166,7 +168,8 @@ export class Rig {
     if (acts !== undefined) await playStory(acts, scene);
   }
 
-  private setStage({seed, subject, isUnjudged = false}: RunOptions): Stage<object> {
+  private setStage(run: RunOptions): Stage<object> {
+    const {seed, subject, isUnjudged = false} = run;
     const {world, definition: {lab, options}} = this;
     const protocol = protocolOf(options);
     world.trace.notation = protocol.notation;
@@ -174,6 +177,7 @@ export class Rig {
     world.observe(new FaultWatch(() => world.nowMs, protocol.section ?? null));
     return protocol.setStage({
       world, seed, lab, isUnjudged, ...specsOf(this.definition, subject),
+      dealtValues: dealtValuesOf(run),
       reached: goal => { this.reached.add(goal); },
     }, options);
   }
@@ -207,6 +211,10 @@ export class Rig {
       },
     };
   }
+}
+
+function dealtValuesOf({dealsProtoKey}: RunOptions): readonly Json[] {
+  return dealsProtoKey === true ? VALUES_TO_COPY : DEALT_VALUES;
 }
 
 function studentTestsOf(run: RunOptions): StudentTests {

@@ -40,8 +40,9 @@ export interface RunOptions {
   readonly off?: readonly string[];
   /** Acts and single faults that do not happen; for this run alone. */
   readonly sparing?: Sparing;
-  /** Only the token of an earlier version sets this, so that it brings back its run. */
+  /** Only the token of an earlier version sets these two, so that it brings back its run. */
   readonly crashesAfterPrints?: boolean;
+  readonly dealsProtoKey?: boolean;
   /** The Go labs' scenarios as long as they are there. */
   readonly fullLength?: boolean;
   /** Keep every step, not only the last ones. */

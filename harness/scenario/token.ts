@@ -38,14 +38,9 @@ const CHANGED_STORIES: ReadonlySet<string> = new Set([
 
 const BEFORE_VERSION_0_10 = /^0\.\d\./;
 
-/** These tests, each with its lab, had other runs before version 0.10.0. */
-const CHANGED_IN_0_10: ReadonlySet<string> = new Set([
-  // These stories were shorter.
-  '6-read-old-answer', '6-read-two-minorities',
-  // These random tests could draw a value with a key named __proto__.
-  '2-random-streams', '3-varied', '4-varied', '5-varied', '6-varied', '7-varied-restarts',
-  '7-varied-snapshots',
-]);
+/** Before version 0.10.0, the stories were shorter, and a stream could have a key __proto__. */
+const CHANGED_IN_0_10: ReadonlySet<string> =
+  new Set(['6-read-old-answer', '6-read-two-minorities', '2-random-streams']);
 
 export interface Token {
   readonly lab: number;
@@ -71,6 +66,11 @@ export function replaysExactly(
 /** Up to version 0.4.0 a print counted among the effects after which a server crashes. */
 export function crashedAfterPrints({version}: Pick<Token, 'version'>): boolean {
   return BEFORE_VERSION_0_5.test(version);
+}
+
+/** Before version 0.10.0, a varied world also dealt out values with a key named __proto__. */
+export function dealtProtoKey({version}: Pick<Token, 'version'>): boolean {
+  return BEFORE_VERSION_0_10.test(version);
 }
 
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {

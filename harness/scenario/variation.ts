@@ -25,6 +25,7 @@ export class Variation {
 
   constructor(
     {isVaried = false}: Pick<ScenarioOptions, 'isVaried'>, private readonly seed: number,
+    private readonly dealtValues: readonly Json[] = DEALT_VALUES,
   ) {
     this.isVaried = isVaried;
     this.scale = isVaried ? scaleFor(seed) : PLAIN;
@@ -32,7 +33,7 @@ export class Variation {
 
   /** The next command or message. */
   value(plain: Json): Json {
-    return this.isVaried ? this.deal(this.values, DEALT_VALUES) : plain;
+    return this.isVaried ? this.deal(this.values, this.dealtValues) : plain;
   }
 
   /** The next value, where values are texts. */

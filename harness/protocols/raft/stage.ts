@@ -74,7 +74,7 @@ export function setStageOn<OwnCluster extends TimedCluster>(
       if (options.isVaried === true && servers.length > 0) {
         const {startAtScale} =
           require('./cluster/long-start') as typeof import('./cluster/long-start');
-        const commands = serviceOf(options) === 'kv' ? [] : DEALT_VALUES;
+        const commands = serviceOf(options) === 'kv' ? [] : ground.dealtValues ?? DEALT_VALUES;
         await startAtScale(cluster, world, scaleFor(ground.seed), commands);
       }
       await clients.boot();

@@ -11,7 +11,8 @@ import type {RunOptions, SeedRun} from '../../scenario/run';
 import type {Step} from '../../world/trace';
 import type {LiveOptions} from './live-run';
 
-export type RunAsTold = Pick<RunOptions, 'seed' | 'off' | 'sparing' | 'crashesAfterPrints'>;
+export type RunAsTold =
+  Pick<RunOptions, 'seed' | 'off' | 'sparing' | 'crashesAfterPrints' | 'dealsProtoKey'>;
 
 export interface RunBefore {
   readonly definition: ScenarioDefinition;

@@ -175,7 +175,7 @@ describe('the build', () => {
     expect(exactVersions(6, 'read-cut-off')).to.deep.equal(exactVersions(5));
     expect(exactVersions(6, 'read-old-answer')).to.deep.equal([kitVersion()]);
     expect(exactVersions(6, 'read-two-minorities')).to.deep.equal([kitVersion()]);
-    expect(exactVersions(3, 'varied')).to.deep.equal([kitVersion()]);
-    expect(exactVersions(9, 'varied')).to.deep.equal(exactVersions(5));
+    expect(exactVersions(2, 'random-streams')).to.deep.equal([kitVersion()]);
+    expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
 });

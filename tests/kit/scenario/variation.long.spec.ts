@@ -14,6 +14,7 @@ import {runSeed} from '../../../harness/scenario/run';
 import {scaleFor} from '../../../harness/scenario/scale';
 import {Variation} from '../../../harness/scenario/variation';
 import type {FailureKind} from '../../../harness/world/lab-failure';
+import {flotilla} from '../cli/run-flotilla';
 
 describe('awkward values', () => {
   const texts = AWKWARD_VALUES.map(value => JSON.stringify(value));
@@ -27,6 +28,13 @@ describe('awkward values', () => {
     const varied = new Variation({isVaried: true}, 7);
     expect(DEALT_VALUES.map(() => varied.value('plain'))).to.have.members([...DEALT_VALUES]);
     expect(new Variation({}, 7).value('plain')).to.equal('plain');
+  });
+
+  it('have a key named __proto__ in a varied world only for a token from before 0.10.0', () => {
+    const replay = (version: string): string =>
+      flotilla(['replay', `4-varied-s1-v${version}`]).out;
+    expect(replay('0.9.0')).to.include('__proto__');
+    expect(replay('0.10.0')).to.include('__plain__').and.not.include('__proto__');
   });
 
   it('are changed at each depth, with nothing, the top or all around them frozen', () => {
