@@ -33,8 +33,8 @@ describe('awkward values', () => {
   it('have a key named __proto__ in a varied world only for a token from before 0.10.0', () => {
     const replay = (version: string): string =>
       flotilla(['replay', `4-varied-s1-v${version}`]).out;
-    expect(replay('0.9.0')).to.include('__proto__');
-    expect(replay('0.10.0')).to.include('__plain__').and.not.include('__proto__');
+    expect(replay('0.9.0')).to.include('{"__proto__":');
+    expect(replay('0.10.0')).to.include('{"__plain__":').and.not.include('{"__proto__":');
   });
 
   it('are changed at each depth, with nothing, the top or all around them frozen', () => {
