@@ -4,7 +4,6 @@
  * Promises: pure, so the site's page runs it too.
  * Read next: step-points.ts; instructor/points/settle-lab.ts; progress/standing.ts.
  */
-import {listStepFloors} from './step-points';
 import type {StepFloor} from './step-points';
 
 export interface ScoredTest {
@@ -44,13 +43,20 @@ export interface PartScore {
 
 export function scorePart(tests: readonly ScoredTest[], rules: PartRules): PartScore {
   const passed = addPoints(tests.filter(({verdict}) => verdict === 'passed'));
-  const floors = listStepFloors(tests).filter(({points}) => roundPoints(points) > 0);
+  const floors = listRaisingFloors(tests);
   const added = addPoints(floors);
   const {cap = 1, worth = addPoints(tests), uncapped = passed + added} = rules;
   const earned = tests.some(test => test.canLoseData) ? Math.min(uncapped, worth * cap) : uncapped;
   const keptShare = Math.max(0, 1 - (uncapped - earned) / added);
   const stepGains = floors.map(floor => ({...floor, kept: floor.points * keptShare}));
   return {passed, stepGains, uncapped, earned};
+}
+
+function listRaisingFloors(tests: readonly ScoredTest[]): readonly StepFloor[] {
+  if (tests.every(({step}) => step === undefined)) return [];
+  // A lab without step points does not load their rule.
+  const {listStepFloors} = require('./step-points') as typeof import('./step-points');
+  return listStepFloors(tests).filter(({points}) => roundPoints(points) > 0);
 }
 
 export function addPoints(items: readonly {readonly points: number}[]): number {
