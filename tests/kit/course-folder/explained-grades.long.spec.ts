@@ -41,11 +41,11 @@ describe('the pages of five hard grades', () => {
       '10 November 2020, 11:00 UTC+01:00 On time. 6 points.',
       '✔ Counts. The last attempt on time counts, unless a late one raises the total.',
       '11 November 2020, 00:30 UTC+01:00 1 day late. 1 late day would cost nothing.',
-      '7 points from the tests, and 7 after lateness.',
+      '7 points before lateness, and 7 after it.',
       'Does not count. It is late, and counting it would not raise the total over all labs.',
       'The time that costs nothing went to lab 2.',
       '14 November 2020, 11:00 UTC+01:00 4 days late. 1 late day would cost nothing.',
-      '9 points from the tests, and 3 after lateness.',
+      '9 points before lateness, and 3 after it.',
       'Does not count. After lateness, it has fewer points than the attempt that counts.',
     ].join(' '));
   });
@@ -132,7 +132,7 @@ describe('the account of a lab', () => {
     const [, attempts] = studentText(course, 's100').split('Due date and attempts');
     expect(attempts).to.include('1 day late. Does not count.').and.include('tests are hidden');
     expect(attempts).to.not.match(/\d points|fewer points|after lateness/);
-    expect(staffText(course, 's100')).to.include('3 points from the tests');
+    expect(staffText(course, 's100')).to.include('3 points before lateness');
   });
 
   it('is on the total\'s tab if its only attempt is withdrawn', async () => {

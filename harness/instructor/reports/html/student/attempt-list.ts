@@ -123,7 +123,7 @@ function delayInWords(attempt: Attempt, {dueAt}: LabClock): string {
 function resultInWords({points, late}: AttemptResult): string {
   const earned = `${pointsText(points)} ${roundPoints(points) === 1 ? 'point' : 'points'}`;
   if (late === undefined) return `${earned}.`;
-  return `${earned} from the tests, and ${pointsText(points - late.points)} after lateness.`;
+  return `${earned} before lateness, and ${pointsText(points - late.points)} after it.`;
 }
 
 function typeErrorsInWords({typeErrorCount, isChargedForTypes}: Attempt): string {
