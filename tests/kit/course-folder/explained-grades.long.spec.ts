@@ -131,7 +131,7 @@ describe('the account of a lab', () => {
     await edit({visibility: {public: 'hidden'}});
     const [, attempts] = studentText(course, 's100').split('Due date and attempts');
     expect(attempts).to.include('1 day late. Does not count.').and.include('tests are hidden');
-    expect(attempts).to.not.match(/\d points|fewer points|after lateness/);
+    expect(attempts).to.not.match(/\d points|fewer points|before lateness/);
     expect(staffText(course, 's100')).to.include('3 points before lateness');
   });
 
@@ -154,7 +154,7 @@ describe('the account of a lab', () => {
     await upload(4, 0);
     await upload(9, 2);
     expect(studentText(course, 's100')).to.include('4 points. Does not count. A late attempt')
-      .and.include('7 after lateness. ✔ Counts. No other attempt gives a higher total');
+      .and.include('7 after it. ✔ Counts. No other attempt gives a higher total');
   });
 
   it('says that an attempt only repeats an earlier one', async () => {

@@ -1,7 +1,7 @@
 /**
  * The score at home follows the work on the stepwise solution, and constants gain next to nothing.
  *
- * FULL_SIZE=1 prints the curves of docs/figures.md.
+ * It prints the curves of docs/figures.md.
  * Read next: ../mutants/drafts/drafts-stages.ts.
  */
 import {expect} from 'chai';
@@ -21,7 +21,6 @@ import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {IS_FULL_SIZE} from '../full-size';
 import {STEPS, filesWrittenIn, splitStep, writeStage} from '../mutants/drafts/drafts-stages';
 import {makeScratchFolder} from '../submission/scratch-folder';
 
@@ -71,7 +70,6 @@ function fillInConstants(stage: string, {lab, part}: NamedLab, constants: typeof
 }
 
 function printFigure(name: string, scores: readonly Percents[]): void {
-  if (!IS_FULL_SIZE) return;
   const list = (way: keyof Percents): string => scores.map(score => score[way]).join(', ');
   process.stdout.write(`${name}: ${list('plain')} %; with step points ${list('withSteps')} %\n`);
 }
