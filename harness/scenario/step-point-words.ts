@@ -8,9 +8,9 @@ import {roundPoints} from './points';
 import type {StepGain} from './points';
 
 export function stepRuleInWords(labs: readonly number[]): string {
-  return `In ${nameNumbers('lab', labs)}, you get *step points* instead of your public tests' ` +
-    'points, if that gives you more. Each step with graded tests has an equal share, which grows ' +
-    'from nothing when its tests earn half of their points to all of it when they all pass.';
+  return `In ${nameNumbers('lab', labs)}, each step with graded tests is worth an equal share of ` +
+    'the public tests\' points, which it begins to earn once over half of the step passes. If ' +
+    'your steps earn more than your passed public tests, the difference is added as step points.';
 }
 
 /** 'Step points add 4.65 to lab 3, for steps 3, 4 and 5.' */

@@ -25,7 +25,7 @@ describe('the step points of a copy', () => {
   it('are those of the policy, and its handout explains them', () => {
     const choice = {...plain, course: courseWith([4, 5])};
     expect(listStepLabs(choice)).to.deep.equal([4]);
-    expect(handoutPage(choice)).to.include('In lab 4, you get *step points* instead');
+    expect(handoutPage(choice)).to.include('In lab 4, each step with graded tests');
   });
 
   it('are off without a policy', () => {
@@ -34,7 +34,7 @@ describe('the step points of a copy', () => {
   });
 
   it('are on for a learner, whose copy is still no course after an update', () => {
-    expect(handoutPage(alone)).to.include('In labs 3 and 4, you get *step points* instead');
+    expect(handoutPage(alone)).to.include('In labs 3 and 4, each step with graded tests');
     const packageText = JSON.stringify(studentPackage(alone, []));
     const files = new Map([['package.json', Buffer.from(packageText)]]);
     const updated = carriedChoice({

@@ -92,7 +92,9 @@ describe('step points in reports', () => {
 
   it('are a row of the page\'s arithmetic, before the cap', () => {
     expect(pageText(grade, 'feedback/kim.html'))
-      .to.include('4 of 10 tests passed 1 Step points +3 Lab 3 4 of 10');
+      .to.include('4 of 10 tests passed 1 Step points +3 Lab 3 4 of 10')
+      .and.include('each step with graded tests is worth an equal share')
+      .and.include('The public tests have 8 of this lab\'s points.');
     expect(pageText(lab3(CAPPED), 'feedback/kim.html'))
       .to.include('passed 6.75 Step points +1.25 The limit for code that can lose data −1 Lab 3 7')
       .and.include('The tests and the step points would give 8.');
