@@ -9,7 +9,7 @@ import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
 import {CallCounts} from './call-counts';
 import type {CallBound} from './call-counts';
-import type {CaseStep, CaseStory, Mismatch, Overrun} from './case-story';
+import type {CaseStep, CaseStory, Mismatch, NotedSettings, Overrun} from './case-story';
 import {asCode, findDetail, findDifference} from './expected-values';
 import type {Difference} from './expected-values';
 
@@ -62,6 +62,7 @@ export class CaseRun {
   private readonly steps: CaseStep[] = [];
   private readonly namesByValue = new Map<unknown, string>();
   private stretch: Stretch = {};
+  private settings: NotedSettings = {};
   /** The last `read` since the last step. Its text is the name of its result. */
   private lastRead: string | undefined;
   private isInStep = false;
@@ -181,6 +182,12 @@ export class CaseRun {
   /** Notes an event that calls none of the student's code: 'from now on S2 answers nothing'. */
   note(text: string): void {
     this.follow(text);
+  }
+
+  /** Makes a failure's claim give these settings, until the next step begins. */
+  noteSettings(settings: NotedSettings): void {
+    this.settings = {...this.settings, ...settings};
+    this.tellStory();
   }
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
@@ -323,6 +330,7 @@ export class CaseRun {
 
   private takeStep<Result>(step: CaseStep, action: () => Result): Result {
     this.lastRead = undefined;
+    this.settings = {};
     this.counts.clear();
     this.steps.push(step);
     this.isInStep = true;
@@ -349,8 +357,10 @@ export class CaseRun {
   }
 
   private tellStory(reading?: CaseStep): void {
-    const {state, steps, isInStep, stretch: {situation}} = this;
-    this.tell?.({state, steps, reading, isInStep, ...situation !== undefined && {situation}});
+    const {state, steps, isInStep, settings, stretch: {situation}} = this;
+    this.tell?.({
+      state, steps, reading, isInStep, settings, ...situation !== undefined && {situation},
+    });
   }
 
   private showCall(name: string, values: readonly unknown[]): string {

@@ -14,6 +14,9 @@ export interface CaseStep {
   readonly after: readonly (number | string)[];
 }
 
+/** Values by the name that a student knows: {T: '1200 ms'}, {rpcTimeoutMs: 800}. */
+export type NotedSettings = Readonly<Record<string, string | number | null>>;
+
 /** A case so far. */
 export interface CaseStory {
   readonly state: readonly string[];
@@ -25,6 +28,8 @@ export interface CaseStory {
   readonly reading?: CaseStep | undefined;
   /** The situation that the case is still setting up. */
   readonly situation?: string | undefined;
+  /** The settings that the last step's waits and limits come from. */
+  readonly settings?: NotedSettings;
 }
 
 export interface Mismatch {

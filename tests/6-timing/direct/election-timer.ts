@@ -7,7 +7,7 @@ import type {TimingRules} from '#raft';
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 import {
   SETTINGS, SLACK_MS, electionTimes, expectAtMost, expectElectionTimeout, explainTimeout,
-  gapsBetween, startServer,
+  gapsBetween, noteElectionTimeout, noteSetting, startServer,
 } from './running';
 
 const RESETS = 'timing.electionTimerReset';
@@ -32,6 +32,7 @@ export const tests = [
       if ((error as Error).name !== 'NotWritten') throw error;
     }
     run.call(timing, 'electionTimerReset');
+    noteElectionTimeout(run, server.settings.electionTimeoutMs);
     await run.wait(3 * server.settings.electionTimeoutMs);
     if (elections > 0) return;
     run.failInWords({
@@ -55,11 +56,13 @@ export const tests = [
     const expectNoElection = (): void =>
       run.expect('the number of elections', electionTimes(follower, -Infinity).length, 0);
     await run.setUp('a follower whose timer has run for less than T', async () => {
+      noteElectionTimeout(run);
       await run.wait(TIMEOUT_MS - 1);
       expectNoElection();
     });
     for (let resets = 0; resets < 5; resets++) {
       run.act('electionTimerReset()', () => follower.server.resetElectionTimer());
+      noteElectionTimeout(run);
       await run.wait(TIMEOUT_MS - 1);
       run.because('Each message from the leader resets the timer. If an old timer can still run ' +
         'out, or the new one is below T, the server unseats a working leader.', expectNoElection);
@@ -75,6 +78,7 @@ export const tests = [
     const candidate = startServer(run);
     run.given('nobody answers, so each election resets the timer');
     const fromMs = candidate.nowMs;
+    noteElectionTimeout(run);
     await run.wait(24 * TIMEOUT_MS);
     const times = [fromMs, ...electionTimes(candidate, fromMs)];
     run.setUp('a first election', () => {
@@ -108,7 +112,9 @@ export const tests = [
     title: 'electionTimerReset lets a candidate ask a server again only after rpcTimeoutMs',
   }, async run => {
     const candidate = startServer(run);
-    run.given(`nobody answers, and rpcTimeoutMs is ${SETTINGS.rpcTimeoutMs}`);
+    run.given('nobody answers');
+    noteElectionTimeout(run);
+    noteSetting(run, 'rpcTimeoutMs');
     const waitMs = 10 * TIMEOUT_MS;
     // A voter gets one request per election, and one per rpcTimeoutMs. An early one does no harm.
     const max = waitMs / TIMEOUT_MS + waitMs / SETTINGS.rpcTimeoutMs;

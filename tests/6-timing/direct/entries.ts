@@ -9,7 +9,8 @@ import {directCase, directTest} from '../../../harness/guests/direct/direct-test
 import type {RunningServer, SentMessage} from '../../../harness/guests/direct/running-server';
 import {
   ENTRIES_SLACK_MS, INTERVAL_MS, SETTINGS, expectAtMost, expectHeartbeats, expectNotRepeated,
-  expectSent, gapsBetween, makeBusy, requestsTo, requestsWithEntry, startLeader, startServer,
+  expectSent, gapsBetween, makeBusy, noteSetting, requestsTo, requestsWithEntry, startLeader,
+  startServer,
 } from './running';
 
 const APPENDED = 'timing.entriesAppended';
@@ -97,6 +98,7 @@ export const tests = [
     const leader = await startLeader(run);
     await makeBusy(run, leader, {follower: 'S2', answering});
     const fromMs = leader.nowMs;
+    noteSetting(run, 'rpcTimeoutMs');
     await run.wait(2 * RESEND_MS_MAX);
     expectHeartbeats(run, leader, fromMs);
     const gaps = gapsBetweenRepeats(leader);
@@ -119,6 +121,7 @@ export const tests = [
   }, async run => {
     const leader = await startLeader(run);
     await makeBusy(run, leader, {follower: 'S2', answering: 'only heartbeats'});
+    noteSetting(run, 'rpcTimeoutMs');
     await run.wait(RESEND_MS_MIN - 2 * ENTRIES_SLACK_MS);
     expectNotRepeated(run, leader, {
       command: 'x', to: 'S2',

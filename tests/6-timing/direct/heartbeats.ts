@@ -8,7 +8,7 @@ import {directCase} from '../../../harness/guests/direct/direct-test';
 import type {RunningServer} from '../../../harness/guests/direct/running-server';
 import {
   INTERVAL_MS, SETTINGS, SLACK_MS, expectAtMost, expectElectionTimeout, expectHeartbeats,
-  expectSent, leadAgain, requestsTo, startLeader, startServer,
+  expectSent, leadAgain, noteSetting, requestsTo, startLeader, startServer,
 } from './running';
 
 const BEGAN = 'timing.leadershipBegan';
@@ -22,6 +22,7 @@ async function expectSteadyHeartbeats(
   const fromMs = leader.nowMs;
   const name = (to: string): string => `the number of requests to ${to} in ${INTERVALS} intervals`;
   const max = 1.5 * INTERVALS;
+  noteSetting(run, 'heartbeatIntervalMs');
   await leader.waitWithin(INTERVALS * INTERVAL_MS, {name, max, why});
   expectHeartbeats(run, leader, fromMs);
   for (const follower of leader.server.others) {
@@ -60,6 +61,7 @@ export const tests = [
     title: 'leadershipBegan starts heartbeats that bring a follower the entries that it lacks',
   }, async run => {
     const leader = await startLeader(run, {lastIndexByFollower: {S2: 1}});
+    noteSetting(run, 'heartbeatIntervalMs');
     await run.wait(3 * INTERVAL_MS);
     expectSent(run, leader, {
       command: '2/1', to: 'S2',

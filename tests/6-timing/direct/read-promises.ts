@@ -7,7 +7,7 @@
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {asCode} from '../../../harness/guests/direct/expected-values';
 import type {RunningServer} from '../../../harness/guests/direct/running-server';
-import {INTERVAL_MS} from './running';
+import {INTERVAL_MS, noteSetting} from './running';
 
 const READ_MS_MAX = 3 * INTERVAL_MS;
 
@@ -61,6 +61,7 @@ function explainAnswer(actual: string): string | undefined {
 export async function expectSoon(
   run: CaseRun, reads: readonly Read[], expectation: Expectation,
 ): Promise<void> {
+  noteSetting(run, 'heartbeatIntervalMs');
   await run.wait(READ_MS_MAX);
   for (const read of reads) expectStatus(run, read, expectation);
 }

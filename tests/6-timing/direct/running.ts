@@ -23,6 +23,15 @@ const TOO_EARLY = 'A timeout below T can run out although the leader is working.
 const TOO_LATE = 'A cluster without a leader does nothing until an election starts. T is ' +
   'server.settings.electionTimeoutMs, and it is not the same in every test.';
 
+/** The page calls electionTimeoutMs T. */
+export function noteElectionTimeout(run: CaseRun, timeoutMs = SETTINGS.electionTimeoutMs): void {
+  run.noteSettings({T: `${timeoutMs} ms`});
+}
+
+export function noteSetting(run: CaseRun, name: 'heartbeatIntervalMs' | 'rpcTimeoutMs'): void {
+  run.noteSettings({[name]: SETTINGS[name]});
+}
+
 export function startServer(run: CaseRun, options: RunningOptions = {}): RunningServer {
   // The runner reads only titles, and need not load a server for that.
   const loaded = require('../../../harness/guests/direct/running-server') as
@@ -92,6 +101,7 @@ export async function expectElectionTimeout(
 ): Promise<void> {
   const timeoutMs = running.server.settings.electionTimeoutMs;
   const fromMs = running.nowMs;
+  noteElectionTimeout(run, timeoutMs);
   await run.wait(2 * timeoutMs + SLACK_MS + 1);
   const [atMs = Infinity] = electionTimes(running, fromMs);
   const waitedMs = atMs - fromMs;
@@ -106,11 +116,13 @@ export async function expectElectionTimeout(
 
 /** Checks that no follower has waited too long for a request, from `fromMs` until now. */
 export function expectHeartbeats(run: CaseRun, leader: RunningServer, fromMs: number): void {
-  const gapMsMax = 1.5 * leader.server.settings.heartbeatIntervalMs;
+  const {heartbeatIntervalMs} = leader.server.settings;
+  const gapMsMax = 1.5 * heartbeatIntervalMs;
   for (const follower of leader.server.others) {
     const times = requestsTo(leader, follower, fromMs).map(({atMs}) => atMs);
     const gapMs = Math.max(...gapsBetween([fromMs, ...times, leader.nowMs]));
     if (gapMs <= gapMsMax) continue;
+    run.noteSettings({heartbeatIntervalMs});
     run.failInWords({
       name: `the longest time without a request to ${follower}`,
       actual: `${Math.ceil(gapMs)} ms`, expected: `at most ${gapMsMax} ms`,

@@ -274,6 +274,7 @@ export const tests = [
       tested.expectWriting();
     });
     await tested.finishWrite('the sync resolves');
+    run.noteSettings({'the atMs of the last arm': atMs});
     expectTimerInputs(run, tested, countSoon);
     await run.wait(300);
     expectTimerInputs(run, tested, countInTheEnd);

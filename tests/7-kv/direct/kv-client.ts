@@ -83,6 +83,11 @@ class TestedClient {
     await this.run.settle(AT_ONCE_MS);
   }
 
+  waitForTimeouts(): Promise<void> {
+    this.run.noteSettings({requestTimeoutMs: TIMEOUT_MS});
+    return this.run.wait(3 * TIMEOUT_MS);
+  }
+
   expectNewRequests(countBefore: number, why: string): void {
     const isSome = anyValueThat('at least 1', count => count !== 0);
     this.run.expect('the number of new requests', this.sent.length - countBefore, isSome, why);
@@ -196,13 +201,13 @@ export const tests = [
     await tested.beginWaiting();
     const {request} = tested.last;
     const countBefore = tested.sent.length;
-    await run.wait(3 * TIMEOUT_MS);
+    await tested.waitForTimeouts();
     tested.expectNewRequests(countBefore, 'Requests and results get lost, and servers crash.');
     run.expect('request', tested.last.request, request, SAME_REQUEST);
 
     await tested.answer({ok: true, outcome: 1});
     const countAtEnd = tested.sent.length;
-    await run.wait(3 * TIMEOUT_MS);
+    await tested.waitForTimeouts();
     run.expect('the number of new requests', tested.sent.length - countAtEnd, 0,
       'The operation is over, so its timer must not send anything more.');
   }),

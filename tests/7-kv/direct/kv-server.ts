@@ -288,11 +288,16 @@ async function applyMany(run: CaseRun, raft: PlayedRaft, command: KvCommand): Pr
   await raft.settle();
 }
 
+function noteDisk(run: CaseRun, {snapshotBytes, storedBytes}: PlayedRaft): void {
+  run.noteSettings({snapshotBytes, storedBytes});
+}
+
 /** Lets a server apply entries until a snapshot is long overdue, and returns its last one. */
 async function fillDisk(run: CaseRun, raft: PlayedRaft, command: KvCommand): Promise<Snapshot> {
   raft.snapshotBytes = SNAPSHOT_BYTES;
   raft.storedBytes = 8 * SNAPSHOT_BYTES;
   await applyMany(run, raft, command);
+  if (raft.snapshots.length === 0) noteDisk(run, raft);
   const isSome = anyValueThat('at least 1', count => count !== 0);
   run.expect('the number of calls to raft.takeSnapshot', raft.snapshots.length, isSome,
     'raft.storedBytes is far above the limit. Without snapshots, the log fills the disk.');
@@ -309,6 +314,7 @@ const snapshotTests = [
   ], async (run, disk) => {
     const raft = Object.assign(newLeader(run), disk);
     await applyMany(run, raft, withoutSession(set('x', 'a')));
+    noteDisk(run, raft);
     run.expect('the number of calls to raft.takeSnapshot', raft.snapshots.length, 0,
       disk.snapshotBytes === null
         ? 'null means that no snapshot is wanted. Note that 5000 > null is true in JavaScript.'

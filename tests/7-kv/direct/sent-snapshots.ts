@@ -11,7 +11,7 @@ import {
 import type {RunningServer, SentMessage} from '../../../harness/guests/direct/running-server';
 import type {ServerCase} from '../../../harness/guests/direct/server-case';
 import {
-  ENTRIES_SLACK_MS, INTERVAL_MS, SETTINGS, expectAtMost, expectHeartbeats, requestsTo,
+  ENTRIES_SLACK_MS, INTERVAL_MS, SETTINGS, expectAtMost, expectHeartbeats, noteSetting, requestsTo,
   requestsWithEntry, startServer,
 } from '../../6-timing/direct/running';
 import {LATER_TERM} from './term-reasons';
@@ -57,6 +57,7 @@ function startSending(run: CaseRun): Promise<RunningServer> {
     leader.letAnswer(['S2'], 'only heartbeats');
     leader.winElection();
     await run.wait(ENTRIES_SLACK_MS);
+    noteSetting(run, 'heartbeatIntervalMs');
     // The leader may need a few heartbeats to find out how far S2 is behind.
     for (let waits = 0; waits < 12 && snapshotsToS2(leader).length === 0; waits++) {
       await run.wait(INTERVAL_MS);
@@ -141,6 +142,7 @@ export const tests = [
       why: 'A snapshot makes a follower busy, as entries do. Until it answers or rpcTimeoutMs is ' +
         'over, it gets only server.sendHeartbeat.',
     };
+    noteSetting(run, 'rpcTimeoutMs');
     await leader.waitWithin(4 * SETTINGS.rpcTimeoutMs, {
       ...bound, name: () => name,
       isCounted: ({to, message}) => to === 'S2' && message.type === 'InstallSnapshot',

@@ -197,6 +197,7 @@ export const tests = [
     const longest = 'a'.repeat(FRAME_BYTES_MAX - '""'.length);
     await tested.introduce(connection, 'first');
     await connection.say(longest, `${longest}b`, 'c');
+    run.noteSettings({frameBytesMax: FRAME_BYTES_MAX});
     const expected = [['S2', 'first'], ['S2', longest], ['S2', 'c']];
     run.expect('the list of deliveries', tested.delivered, expected, 'parts.frameBytesMax is the ' +
       'limit of the decoder, and queuedBytesMax is only for sending. The frames after a skipped ' +

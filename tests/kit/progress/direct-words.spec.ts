@@ -74,6 +74,14 @@ describe('the headline of a direct test', () => {
       run => run.expect('the list', long, long.slice(0, -1)),
     ],
     [
+      'After append(\'a\'), lastIndex is 0 — it must be 1. In this test, T is 9 ms and max is 2.',
+      'append',
+      run => {
+        run.noteSettings({T: '9 ms'});
+        run.noteSettings({max: 2});
+      },
+    ],
+    [
       'During entryAt(1), your code threw Error: no — it must not throw.', 'entryAt',
       run => run.read(log, 'entryAt', 1),
     ],
@@ -88,6 +96,14 @@ describe('the headline of a direct test', () => {
       expect(parts.functions).to.eql([HEAD.calls]);
     });
   }
+
+  it('gives no setting of an earlier step', async () => {
+    const {claim} = await failureOf(run => {
+      run.noteSettings({T: '9 ms'});
+      return afterAppend(() => undefined)(run);
+    });
+    expect(claim).to.equal('After append(\'a\'), lastIndex is 0 — it must be 1.');
+  });
 });
 
 describe('the reason of a direct test', () => {
