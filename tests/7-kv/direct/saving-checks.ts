@@ -115,7 +115,7 @@ export function expectRestored(run: CaseRun, saving: SavingServer): SavingServer
   if (snapshotIndex > 0) {
     run.expect(`log.termAt(${snapshotIndex})`,
       actual.log.termAt(snapshotIndex), state.log.termAt(snapshotIndex),
-      'After a restart, the log must start where the snapshot ends. log.resetTo does that.');
+      'After a restart, the log must start where the snapshot ends. Use log.resetTo for that.');
   }
   run.because(WRONG_LOG, () => {
     run.expect('log.lastIndex', actual.log.lastIndex, state.log.lastIndex);
