@@ -118,6 +118,8 @@ export interface LabGrade {
 export interface BrokenLab {
   /** The lab or its part: '1', '7a'. */
   readonly name: string;
+  /** Present if it fails without these files, which were not handed in. */
+  readonly missingFiles?: readonly string[];
   /** Naming it gives away failures of tests with these visibilities. */
   readonly visibilities: readonly Visibility[];
 }

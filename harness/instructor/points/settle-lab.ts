@@ -146,7 +146,8 @@ function nameBrokenLabs(
       visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden),
       visibilityOf(policy, lab, failure.name, failure.isHidden),
     ];
-    return [{name: `${broken.lab}${broken.part ?? ''}`, visibilities}];
+    const name = `${broken.lab}${broken.part ?? ''}`;
+    return [{name, visibilities, ...definedFields({missingFiles: broken.missingFiles})}];
   });
 }
 

@@ -17,7 +17,7 @@ export class CompiledLabs {
   /** The files that the grader supplies: 'network.ts'. */
   readonly files: readonly string[];
 
-  constructor(policy: Policy, handedIn: ReadonlyMap<string, unknown>) {
+  constructor(policy: Policy, private readonly handedIn: ReadonlyMap<string, unknown>) {
     const numbers = leftOutLabs(policy);
     const labs = allLabs().filter(({number}) => numbers.includes(number));
     this.files = labs.flatMap(importableFiles).filter(file => !handedIn.has(file));
@@ -27,6 +27,11 @@ export class CompiledLabs {
   covers(lab: Lab): boolean {
     const files = importableFiles(lab);
     return files.length > 0 && files.every(file => this.files.includes(file));
+  }
+
+  /** Says whether neither the student nor the grader has supplied this file. */
+  isMissing(file: string): boolean {
+    return !this.handedIn.has(file) && !this.files.includes(file);
   }
 
   /** Adds the files to a stage that is not compiled yet, and returns the subject with them. */

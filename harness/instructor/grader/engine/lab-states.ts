@@ -120,7 +120,10 @@ export class LabStates {
       .flatMap(used => listBroken(used, this.newestFindings(used)));
     const brokenParts = listBroken(lab, this.newestFindings(lab))
       .filter(({part}) => part !== undefined);
-    return [...brokenEarlier, ...brokenParts];
+    return [...brokenEarlier, ...brokenParts].map(broken => {
+      const missingFiles = broken.files.filter(file => this.compiledLabs.isMissing(file));
+      return missingFiles.length === 0 ? broken : {...broken, missingFiles};
+    });
   }
 
   private mayNeedStandIns(lab: Lab, own: readonly Finding[]): boolean {

@@ -59,6 +59,13 @@ describe('the feedback on lab 4', () => {
     expect(studentPage(plain, 'kit')).to.not.include('still broken');
   });
 
+  it('says that log.ts is missing, and not broken, if it was not handed in', async () => {
+    const folder = solutionWith(COUNTS_ANY_TERM);
+    fs.rmSync(path.join(folder, 'log.ts'));
+    expect(studentPage(await grader.grade(folder, OPTIONS), 'kit'))
+      .to.include('do not include log.ts').and.not.include('still broken');
+  });
+
   it('records the run in which an entry can be lost, although a harmless one fails first', () => {
     const failures = plain.labs[0]!.scenarios.filter(({verdict}) => verdict === 'failed');
     expect(failures.map(({name, recording}) => [name, recording !== undefined]))

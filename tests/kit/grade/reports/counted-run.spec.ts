@@ -1,6 +1,8 @@
 /** Feedback explains the run that counts, and shows a loss of data by a run that risks one. */
 import {expect} from 'chai';
-import type {LabFound, RunFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
+import type {
+  BrokenLabFound, LabFound, RunFound, ScenarioFound,
+} from '../../../../harness/instructor/grader/found';
 import type {Grade, StaffComment} from '../../../../harness/instructor/points/grade';
 import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
@@ -140,6 +142,17 @@ describe('a lab on top of a broken one', () => {
     expect(page(onOwn(BROAD))).to.include('Lab 1 is still broken');
     const stoodIn = {...PASSED, verdict: 'not written'} as const;
     expect(page(onOwn(BROAD, {stoodIn}))).to.not.include('is still broken');
+  });
+
+  it('does not call a lab broken whose file was not handed in', () => {
+    const missingLog = {...BROKEN_LOG, missingFiles: ['log.ts']};
+    const page = (test: Test, ...others: BrokenLabFound[]): string =>
+      studentPage(gradeOf([test], {brokenEarlier: [missingLog, ...others]}), 'kit');
+    expect(page(onOwn(BROAD))).to.not.match(/still broken|do not include/);
+    expect(page(cured)).to.include('graded for lab 4 do not include log.ts.')
+      .and.include('The points of lab 4 come from').and.not.match(/still broken|earlier mistake/);
+    expect(page(cured, {...BROKEN_LOG, lab: 3, files: ['replication.ts']}))
+      .to.include('Lab 3 is still broken').and.include('do not include log.ts.');
   });
 
   it('does not give away the failure of a test that the policy hides', () => {
