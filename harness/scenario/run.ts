@@ -228,7 +228,11 @@ function failed(
   const {seed, subject, off = []} = run;
   const failedRun = {definition, rig, subject};
   const explained = withWrongCall(explainParts(partsOf(error, failedRun), failedRun), failedRun);
-  const told = toldWithPast(rig.scene.variation.toldIn(withTestPlace(explained)), options, seed);
+  let told = withTestPlace(explained);
+  // A file that cannot be loaded fails in every world, whatever its values and its past.
+  if (told.brokenFile === undefined) {
+    told = toldWithPast(rig.scene.variation.toldIn(told), options, seed);
+  }
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {

@@ -66,6 +66,15 @@ describe('code that does not load', () => {
     }
   });
 
+  for (const [lab, file] of [['4', 'commit.ts'], ['5', 'election.ts']] as const) {
+    it(`is told once in lab ${lab}, although some tests have unusual values or a past`, () => {
+      prepend(file, 'import fs from \'node:fs\';\nfs.existsSync(\'x\');\n');
+      const out = run(['test', lab]);
+      expect(out.match(/imports 'node:fs'/g), out).to.have.length(1);
+      expect(out).to.not.include('Hint');
+    });
+  }
+
   it('is told in the same words by replay, hand-in and mocha', () => {
     prepend('commit.ts', OPEN_BLOCK);
     expect(run(['replay', '4-first-takecommitted-s1-v0.4.0'])).to.include(REPORT)
