@@ -8,5 +8,5 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab('7c', 'service', () => {
-  directTests({'kv-store': '§8', 'kv-server': '§8', 'kv-client': '§8'});
+  directTests({'kv-store': '§8', 'kv-server': '§8', 'client-timers': '§8', 'kv-client': '§8'});
 });

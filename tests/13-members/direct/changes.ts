@@ -121,7 +121,7 @@ export const tests = [
   directTest({
     step: 5, name: 'direct-change-after-snapshot', calls: CHANGE_FOR, needsSnapshots: true,
     title: 'changeFor is not busy if the snapshot ends with an entry of currentTerm',
-    why: {result: 'A snapshot has only committed entries, and log.termAt knows its last term.'},
+    why: {result: 'A snapshot has only committed entries, and log.termAt must give its last term.'},
   }, inEachState({
     log: '', membersByIndex: {},
     snapshot: {lastIncludedIndex: 4, lastIncludedTerm: 2, configuration: {...MEMBERS, index: 2}},

@@ -92,6 +92,6 @@ export const tests = [
     const leader = await beginToLeave(run);
     await leader.hear(['S2', 'S3'], FOR_THREE_TIMEOUTS);
     leader.expectLeading('S2 and S3 are a quorum without S1. It leads until its removal is ' +
-      'committed, and mayLead decides that.');
+      'committed, so mayLead must allow that.');
   }),
 ];

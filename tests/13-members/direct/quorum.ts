@@ -151,7 +151,7 @@ export const tests = [
     title: 'receiveRequestVoteResults makes a leader as soon as the votes are a quorum',
     why: {
       role: 'A candidate needs more than half of the voters, however many machines there are.',
-      leaderId: 'Call becomeLeader from lab 5, which sets all of a leader\'s fields.',
+      leaderId: 'Call becomeLeader from lab 5, which must set all of a leader\'s fields.',
     },
   }, [
     {state: {}, from: ['S2']},
@@ -183,7 +183,7 @@ export const tests = [
   directTest<VoteRow>({
     ...VOTES, name: 'direct-votes-later-term',
     title: 'receiveRequestVoteResults makes any server a follower in a later term',
-    why: 'Every message with a later term ends this server\'s term. observeTerm does that.',
+    why: 'Every message with a later term ends this server\'s term. That is observeTerm\'s job.',
   }, (['candidate', 'leader', 'follower'] as const).map(role => ({
     state: {role}, from: ['S2'], results: {term: 5, voteGranted: false},
   })), (run, row) => expectFields(run, countVotes(run, row), newFollowerIn(5))),

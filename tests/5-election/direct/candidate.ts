@@ -29,8 +29,10 @@ const LEADING_REASONS = {
   leaderId: 'A leader knows who leads its term: it does.',
   votesGranted: 'Only a candidate collects votes, so a leader has none.',
   log: 'A new leader keeps its whole log, and adds nothing to it until lab 6.',
-  nextIndex: 'The leader needs nextIndex for its first AppendEntries. initializeLeader sets it.',
-  matchIndex: 'The leader needs matchIndex to count replicas. initializeLeader sets it.',
+  nextIndex: 'The leader needs nextIndex for its first AppendEntries. Setting it is the job of ' +
+    'initializeLeader.',
+  matchIndex: 'The leader needs matchIndex to count replicas. Setting it is the job of ' +
+    'initializeLeader.',
 };
 
 const OLD_VOTE = 'This vote is from an earlier term, so it says nothing about this election.';

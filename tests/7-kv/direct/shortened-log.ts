@@ -24,10 +24,12 @@ const FOLLOWER = {currentTerm: 6, leaderId: 'S2', snapshot: SNAPSHOT, log: '3 3'
 const LEADER = {role: 'leader', currentTerm: 6, snapshot: SNAPSHOT, log: '3 6'} as const;
 
 const ACCEPTS = 'A leader resends entries when an answer is lost. The entries in the snapshot ' +
-  'are committed, so they match. log.appendEntries already skips them.';
+  'are committed, so they match. Skip them, and take the entries after the snapshot.';
+const UNCHECKED = 'The term at prevLogIndex is gone if that index is below lastIncludedIndex, so ' +
+  'the check from lab 1 cannot work there. Those entries are committed, so they match.';
 const KEEPS = 'A request may arrive late. The entries after it stay, unless they conflict.';
-const KNOWS_LAST = 'log.lastIndex and log.lastTerm still know the snapshot\'s last entry. ' +
-  'entryAt does not.';
+const KNOWS_LAST = 'If no entry follows the snapshot, log.lastIndex and log.lastTerm must give ' +
+  'its last entry. entryAt cannot, because that entry is gone.';
 const STALE_RESULTS = 'Results may arrive late or twice, also from before the follower got the ' +
   'snapshot. If they move the leader back, it sends the whole snapshot again.';
 
@@ -62,12 +64,60 @@ interface Start {
   readonly entries: readonly unknown[];
 }
 
+/** Makes a log whose entries up to index 4 are in a snapshot, and are followed by `terms`. */
+function logAfterSnapshot(run: CaseRun, terms: string): Log {
+  const {lastIncludedIndex, lastIncludedTerm} = SNAPSHOT;
+  const allTerms = `1 1 3 3 ${terms}`.trim();
+  run.given(`a log with the terms ${allTerms}`);
+  return run.setUp(`a log that starts after index ${lastIncludedIndex}`, () => {
+    const log = new (run.load<{RaftLog: new () => Log}>('log').RaftLog)();
+    for (const entry of logEntries(allTerms)) log.append(entry);
+    run.call(log, 'discardThrough', lastIncludedIndex);
+    run.expect('lastIncludedIndex', log.lastIncludedIndex, lastIncludedIndex);
+    run.expect('lastIncludedTerm', log.lastIncludedTerm, lastIncludedTerm);
+    return log;
+  });
+}
+
 function request(prevLogIndex: number, prevLogTerm: number, terms: string) {
   const entries = logEntries(terms, {from: prevLogIndex + 1});
   return {term: 6, leaderId: 'S2', prevLogIndex, prevLogTerm, entries, leaderCommit: 4};
 }
 
+// The log's tests come first, because a mistake in the log also fails the tests of its callers.
 export const tests = [
+  directTest({
+    step: 2, name: 'direct-log-last-index', calls: 'log.lastIndex',
+    alsoCalls: ['log.discardThrough'],
+    title: 'lastIndex also counts the entries in the snapshot',
+    why: {lastIndex: 'Indexes stay the same after a snapshot, but your array gets shorter.'},
+  }, [{terms: '6 6', lastIndex: 6}, {terms: '', lastIndex: 4}], (run, {terms, lastIndex}) => {
+    const log = logAfterSnapshot(run, terms);
+    run.expect('lastIndex', run.act('lastIndex', () => log.lastIndex, 'lastIndex'), lastIndex);
+  }),
+
+  directTest({
+    step: 2, name: 'direct-log-term-at', calls: 'log.termAt', alsoCalls: ['log.discardThrough'],
+    title: 'termAt gives the term of the snapshot\'s last entry',
+    why: {
+      result: 'That entry is gone, but a request may have its index as prevLogIndex. Its term is ' +
+        'lastIncludedTerm.',
+    },
+  }, ['6 6', ''], (run, terms) => {
+    const log = logAfterSnapshot(run, terms);
+    run.expect('result', run.call(log, 'termAt', 4), 3);
+  }),
+
+  directCase({
+    step: 2, name: 'direct-log-last-term', calls: 'log.lastTerm',
+    alsoCalls: ['log.discardThrough'],
+    title: 'lastTerm is the snapshot\'s last term if no entry follows the snapshot',
+    why: {lastTerm: 'Elections compare the terms of the last entries, even those in a snapshot.'},
+  }, run => {
+    const log = logAfterSnapshot(run, '');
+    run.expect('lastTerm', run.act('lastTerm', () => log.lastTerm, 'lastTerm'), 3);
+  }),
+
   directTest({
     step: 2, name: 'direct-any-boundary', calls: 'log.discardThrough',
     alsoCalls: ['log.resetTo', 'log.appendEntries'],
@@ -83,6 +133,25 @@ export const tests = [
     run.call(log, 'discardThrough', index + 2);
     expectStart(run, log, {index: index + 2, term, entries: entries.slice(2)});
   })),
+
+  directTest({
+    step: 2, name: 'direct-log-covered-request', calls: 'log.appendEntries',
+    alsoCalls: ['log.discardThrough'],
+    title: 'log.appendEntries accepts a request that begins inside the snapshot',
+    why: {result: UNCHECKED},
+  }, [
+    {given: request(2, 1, ''), terms: [3, 3], why: KEEPS},
+    {given: request(1, 1, '1'), terms: [3, 3], why: KEEPS},
+    {given: request(2, 1, '3 3 3 3 6'), terms: [3, 3, 6], why: ACCEPTS},
+    {given: request(3, 3, '3 6'), terms: [6], why: ACCEPTS},
+  ], (run, {given: {prevLogIndex, prevLogTerm, entries}, terms, why}) => {
+    const log = logAfterSnapshot(run, '3 3');
+    run.expect('result', run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries), true);
+    run.expect('lastIndex', log.lastIndex, 4 + terms.length, why);
+    for (const [position, term] of terms.entries()) {
+      run.expect('result', run.read(log, 'termAt', 5 + position), term, why);
+    }
+  }),
 
   directTest({
     step: 2, name: 'direct-covered-request', calls: HANDLES,
@@ -147,7 +216,8 @@ export const tests = [
     step: 2, name: 'direct-request-at-snapshot', calls: 'replication.appendEntriesFor',
     title: 'appendEntriesFor takes prevLogTerm from the snapshot if the entry is gone',
     why: {
-      'result.prevLogTerm': 'entryAt has no entry at lastIncludedIndex, but termAt knows its term.',
+      'result.prevLogTerm': 'The entry at lastIncludedIndex is gone, so its term must come from ' +
+        'termAt, and not from entryAt.',
       'result.entries': 'The request carries the entries from nextIndex on, which is an index.',
     },
   }, ['3 6', ''].map(log => ({

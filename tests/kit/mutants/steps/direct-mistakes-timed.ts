@@ -7,6 +7,7 @@ import type {DirectMistake} from './direct-mistakes';
 
 const READS = {lab: 6, file: 'reads.ts'};
 const TIMING = {lab: 6, file: 'timing.ts'};
+const SNAPSHOT_LOG = {lab: 7, file: 'log.ts'};
 const REPLICATION = {lab: 7, file: 'replication.ts'};
 const COMPACTION = {lab: 7, file: 'compaction.ts'};
 const SNAPSHOT_COMMIT = {lab: 7, file: 'commit.ts'};
@@ -111,6 +112,34 @@ if (term < state.currentTerm && prevLogIndex < state.log.lastIncludedIndex) {
   }
 ${CHECKS_TERM}`]],
     says: 'the election timer is left alone', why: 'it is alive',
+  },
+  {
+    ...SNAPSHOT_LOG, test: 'direct-log-last-index',
+    mistake: 'takes the length of its array for lastIndex',
+    harms: 'data',
+    edits: [['return this.lastIncludedIndex + this.entries.length', 'return this.entries.length']],
+    says: 'lastIndex is 2', why: 'your array gets shorter',
+  },
+  {
+    ...SNAPSHOT_LOG, test: 'direct-log-term-at',
+    mistake: 'has no term at lastIncludedIndex',
+    harms: 'progress',
+    edits: [['if (index === this.lastIncludedIndex) return', 'if (index === 0) return']],
+    says: 'the result is undefined', why: 'Its term is lastIncludedTerm',
+  },
+  {
+    ...SNAPSHOT_LOG, test: 'direct-log-last-term',
+    mistake: 'keeps 0 as the last term of an empty array',
+    harms: 'data',
+    edits: [['?.term ?? this.lastIncludedTerm;', '?.term ?? 0;']],
+    says: 'lastTerm is 0', why: 'Elections compare',
+  },
+  {
+    ...SNAPSHOT_LOG, test: 'direct-log-covered-request',
+    mistake: 'keeps the check of prevLogTerm from lab 1',
+    harms: 'progress',
+    edits: [['prevLogIndex >= this.lastIncludedIndex && this.termAt', 'this.termAt']],
+    says: 'the result is false', why: 'the check from lab 1',
   },
   {
     ...REPLICATION, test: 'direct-covered-request',
@@ -353,6 +382,22 @@ ${CHECKS_TERM}`]],
     ],
     says: 'the result is undefined', why: 'are outcomes too',
   },
+  ...[
+    {answer: 'a refusal without a leader', find: 'this.wake(() => this.askNext(), this.side.' +
+      'requestTimeoutMs * REST_SHARE);'},
+    {answer: 'a refusal with a leader', find: 'this.ask(leaderHint);'},
+    {answer: 'an outcome', find: 'this.wake();'},
+  ].map(({answer, find}): DirectMistake => ({
+    ...KV_CLIENT, test: 'direct-client-clears-timers',
+    mistake: `leaves its timer running after ${answer}`,
+    harms: 'progress',
+    edits: [
+      [find, `this.timer = undefined; ${find}`],
+      ['setTimeout(then, afterMs)',
+        'setTimeout(() => { this.timer = undefined; then(); }, afterMs)'],
+    ],
+    says: 'requests from its timers', why: 'Clear the old timer',
+  })),
   {
     ...KV_CLIENT, test: 'direct-client-ignores',
     mistake: 'throws if results come while no operation is open',
