@@ -21,8 +21,8 @@ import {FailureWriter, withQuote} from './render-failure';
 import type {FailureOptions} from './render-failure';
 import {paintQuote} from './report-quotes';
 import {growSections, indent, indentForms} from './screen-sections';
-import type {Forms, Lines, ScreenPlan, ScreenRoom} from './screen-sections';
-import {SHORT_GROWTH_ORDER, shortSections, textWidthIn} from './short-screen';
+import type {Forms, Lines, ScreenRoom} from './screen-sections';
+import {fillShortScreen, retryForms, shortSections, textWidthIn} from './short-screen';
 
 const WIDTH = 100;
 const OTHER_PROBLEM_LINES = 10;
@@ -33,7 +33,6 @@ const READING_ORDER = [
   'picture', 'gap', 'loss', 'suspects', 'next',
 ] as const;
 export type SectionName = (typeof READING_ORDER)[number];
-type ShownSections = ReadonlyMap<SectionName, Lines>;
 export type Sections = Readonly<Record<SectionName, Forms>>;
 
 /** Each mention lets a section take its next form. */
@@ -44,10 +43,10 @@ const GROWTH_ORDER: readonly SectionName[] = [
 
 interface ScreenLayout {
   readonly rowsMax: number;
-  /** The terminal's width, if the rows are counted for it. */
-  readonly columns?: number | undefined;
   readonly typeErrorsAbove: number;
-  /** A small terminal has only this room, which replaces `rowsMax` and `columns`. */
+  /** The count of tests, which ends a finished report. */
+  readonly sum?: string;
+  /** A small terminal has only this room, which replaces `rowsMax`. */
   readonly shortRoom?: ScreenRoom | undefined;
 }
 
@@ -59,7 +58,7 @@ export interface LastScreen {
 export function layOutLastScreen(
   explained: ExplainedProblems, options: ProblemOptions, layout: ScreenLayout,
 ): LastScreen {
-  const {typeErrorsAbove, rowsMax, columns = WIDTH, shortRoom} = layout;
+  const {typeErrorsAbove, rowsMax, sum, shortRoom} = layout;
   const told = chooseToldRun(explained, options);
   const {result} = told;
   const look = {...told.look, ...shortRoom && {width: textWidthIn(shortRoom)}};
@@ -75,21 +74,17 @@ export function layOutLastScreen(
     advice: indentForms(adviceForms(writer, look)),
     picture: indentForms([[], writer.picture()]),
     gap: [[], ['']],
-    loss: [lossAboveLines(explained, {...look, width: look.width ?? WIDTH})],
+    loss: [lossAboveLines(explained, look)],
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
-    next: [explained.isSearching === true ? indent(replay) : nextCommandLines(explained, options)],
+    next: explained.isSearching === true ? [indent(replay)] : nextForms(explained, look),
   };
-  const sections = shortRoom === undefined ? usual
-    : shortSections(usual, {explained, result, look, writer}, shortRoom);
-  const plan = {
-    readingOrder: READING_ORDER,
-    growthOrder: shortRoom === undefined ? GROWTH_ORDER : SHORT_GROWTH_ORDER,
-    ...shortRoom ?? {rowsMax, columns: Math.min(columns, WIDTH)},
-  };
-  const ownLoss = ownLossLines(explained, {...look, width: look.width ?? WIDTH});
-  const {shown, needsMark} = growWithLoss(sections, plan, ownLoss);
-  const hasSpareSteps = look.story === undefined && shortRoom === undefined;
-  const leftOut = listLeftOutLines(sections, shown, hasSpareSteps ? ['gap', 'steps'] : ['gap']);
+  const shortLook = shortRoom && {...look, width: textWidthIn(shortRoom)};
+  const sections = shortLook ? shortSections(usual, {explained, result, writer}, shortLook) : usual;
+  const shown = shortLook ? fillShortScreen(sections, sum, shortLook, shortRoom)
+    : growWithLoss(usual, rowsMax, ownLossLines(explained, look));
+  const dispensable: SectionName[] = ['gap', 'loss'];
+  if (look.story === undefined && shortRoom === undefined) dispensable.push('steps');
+  const leftOut = listLeftOutLines(sections, shown, dispensable);
   const more = writer.command('More', options.verboseCommand ?? '');
   const others = withoutRepaired(explained);
   return {
@@ -99,13 +94,13 @@ export function layOutLastScreen(
       ...indent(repairedLines(others.repairedCount)), ...leftOut,
       ...indent([...writer.cluster(5), ...writer.prints(4), ...replay, ...more]),
     ],
-    screen: [...(needsMark ? withMarkedClaim(shown) : shown).values()].flat(),
+    screen: [...shown.values(), shortLook ? [] : sum ?? []].flat(),
   };
 }
 
 /** Gives the whole form of each section that the screen has shortened, except dispensable ones. */
 function listLeftOutLines(
-  sections: Sections, shown: ReadonlyMap<SectionName, Lines>, dispensable: readonly SectionName[],
+  sections: Sections, shown: ReadonlyMap<string, Lines>, dispensable: readonly SectionName[],
 ): Lines {
   return READING_ORDER.flatMap(name => {
     const whole = sections[name].at(-1)!;
@@ -118,18 +113,15 @@ function listLeftOutLines(
  * line would cost the picture its row, only its mark stands before the claim.
  */
 function growWithLoss(
-  sections: Sections, plan: ScreenPlan<SectionName>, lossLines: Lines,
-): {readonly shown: ShownSections; readonly needsMark?: true} {
+  sections: Sections, rowsMax: number, lossLines: Lines,
+): ReadonlyMap<SectionName, Lines> {
+  const plan = {readingOrder: READING_ORDER, growthOrder: GROWTH_ORDER, rowsMax, columns: WIDTH};
   const usual = growSections(sections, plan);
-  if (lossLines.length === 0 || usual.get('heading')!.length > 0) return {shown: usual};
+  if (lossLines.length === 0 || usual.get('heading')!.length > 0) return usual;
   const withLine = growSections({...sections, heading: [lossLines]}, plan);
-  if (withLine.get('picture')!.length >= usual.get('picture')!.length) return {shown: withLine};
-  return {shown: usual, needsMark: true};
-}
-
-function withMarkedClaim(shown: ShownSections): ShownSections {
-  const claim = shown.get('claim')!;
-  return new Map(shown).set('claim', claim.with(0, claim[0]!.replace(/^ /, '!')));
+  if (withLine.get('picture')!.length >= usual.get('picture')!.length) return withLine;
+  const claim = usual.get('claim')!;
+  return new Map(usual).set('claim', claim.with(0, claim[0]!.replace(/^ /, '!')));
 }
 
 function chooseToldRun(
@@ -185,7 +177,8 @@ function adviceForms(writer: FailureWriter, look: FailureOptions & ProblemOption
   const lines = writer.label('Types', `${file}:${line}:${column}  ${text}`);
   const isQuoted = isSamePlace(error, look.quote) || isSamePlace(error, look.quotes?.ofFixFirst);
   const quote = isQuoted ? undefined : look.readCode && quotePlace(error, look.readCode);
-  const code = paintQuote(quote, {...look, hasShortQuotes: true}, {indent: 8, width: WIDTH - 2});
+  const code = paintQuote(quote, {...look, hasShortQuotes: true},
+    {indent: 8, width: look.width ?? WIDTH - 2});
   const help = [...writer.label('', hint ?? ''), ...writer.label('Hint', look.advice?.hint ?? '')];
   return [[...shorten(lines, 2), ...help], [...lines, ...code, ...help]];
 }
@@ -204,13 +197,14 @@ function suspectForms(
   return [suspectLines({...fixFirst, place, otherPlaces: []}, look), whole];
 }
 
-function nextCommandLines(explained: ExplainedProblems, options: ProblemOptions): Lines {
+function nextForms(explained: ExplainedProblems, look: FailureOptions & ProblemOptions): Forms {
   const [told] = explained.problems[0]!.failures;
-  if (explained.fixFirst?.kind === 'earlier lab') return nextStepLines(explained, options);
+  if (explained.fixFirst?.kind === 'earlier lab') return [nextStepLines(explained, look)];
   if (told.shown.failure!.parts.rule === ERROR_OF_TEST) {
-    return labelledLines('Next:', 'ask the test\'s author to fix it.', options);
+    return [labelledLines('Next:', 'ask the test\'s author to fix it.', look)];
   }
-  return retryLines(`fix this problem (see ${handoutOf(told)})`, options);
+  const lines = retryLines(`fix this problem (see ${handoutOf(told)})`, look);
+  return look.width === undefined ? [lines] : retryForms(lines, look);
 }
 
 function shorten(lines: Lines, linesMax: number): Lines {

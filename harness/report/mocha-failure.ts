@@ -39,7 +39,7 @@ export function writePrints(
 }
 
 function unwrittenLine(todo: NotWrittenYet): string {
-  return notWrittenYet(todo).replace(/^describe\(\) is/, 'Your tests are');
+  return notWrittenYet(todo);
 }
 
 /** The function may belong to an earlier lab than the test. */

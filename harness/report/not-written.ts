@@ -65,5 +65,6 @@ function handoutFor(
 /** 'becomeLeader() is not written yet: skeleton/election.ts:31'. */
 export function notWrittenYet({functionName, file, line}: NotWrittenYet): string {
   const place = file === null ? '' : line === null ? `: ${file}` : `: ${file}:${line}`;
-  return `${functionName}() is not written yet${place}`;
+  const missing = functionName === 'describe' ? 'Your tests are' : `${functionName}() is`;
+  return `${missing} not written yet${place}`;
 }

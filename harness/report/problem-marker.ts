@@ -13,14 +13,17 @@ import {failedToLoad, handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {subjectForLab} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
-import {LabFailure} from '../world/lab-failure';
 import {findQuote, possiblePlaces} from './code-quote';
 import type {CodeReader, QuotedPlace} from './code-quote';
 import {keepsDelay} from './deciding-delay';
 import {claimSentences} from './failure-card';
+import {describeThrown, findFirstProblem} from './first-problem';
+import type {FinishedRun} from './first-problem';
 import {findLoadErrors} from './load-report';
+import type {LoadError} from './load-report';
 import {tidy} from './look';
 import type {Look} from './look';
+import {notWrittenYet} from './not-written';
 import {findOwnFile, ownCodeReader} from './own-code';
 import {projectFrames} from './plain-test';
 import type {PlainTest} from './plain-test';
@@ -39,9 +42,7 @@ export interface Marker {
   readonly claim: string;
 }
 
-export interface MarkedRun extends Pick<ReportEnd, 'explained' | 'typeErrors'> {
-  readonly results: readonly ScenarioResult[];
-  readonly plainTests: readonly PlainTest[];
+export interface MarkedRun extends FinishedRun, Pick<ReportEnd, 'explained'> {
   readonly subject: Subject;
 }
 
@@ -51,8 +52,14 @@ interface Blame extends Pick<Marker, 'severity'> {
 
 /** Returns undefined for a run that has passed. */
 export function findMarker(run: MarkedRun): Marker | undefined {
-  return markLoadError(run) ?? markProblem(run) ?? markPlainTest(run) ?? markTypeError(run) ??
-    markUnwritten(run);
+  const first = findFirstProblem(run);
+  if (first === undefined) return undefined;
+  if (first.kind === 'load error') return markLoadError(first.error, run);
+  if (first.kind === 'scenario') return markProblem(run);
+  if (first.kind === 'unit test') return markPlainTest(first.test, run.subject);
+  if (first.kind === 'unwritten') return markUnwritten(first.result, run.subject);
+  const {file, line, text} = first.error;
+  return {file: locate(file, run.subject), line, severity: 'error', claim: text};
 }
 
 /** A path is never made ASCII, because an editor must find the file. */
@@ -74,21 +81,18 @@ export function markUnloadedFile(error: unknown, file: string, owner: Subject): 
     return {file, line: unparsed.brokenFile.line ?? 1, severity: 'error', claim: unparsed.claim};
   }
   const place = findThrower(error, owner) ?? {file, line: 1};
-  return {...place, severity: 'error', claim: describeError(error)};
+  return {...place, severity: 'error', claim: describeThrown(error)};
 }
 
-function markLoadError({results, subject}: MarkedRun): Marker | undefined {
+function markLoadError({brokenFile, claim}: LoadError, {results, subject}: MarkedRun): Marker {
   const stopped = results.find(({shown}) => failedToLoad(shown));
-  const parts = stopped?.shown.failure?.parts;
-  if (stopped === undefined || parts?.brokenFile === undefined) return undefined;
-  const {file, line = 1} = parts.brokenFile;
-  const code = subjectForLab(subject, stopped.lab);
-  return {file: locate(file, code), line, severity: 'error', claim: parts.claim};
+  const {file, line = 1} = brokenFile;
+  const code = stopped === undefined ? subject : subjectForLab(subject, stopped.lab);
+  return {file: locate(file, code), line, severity: 'error', claim};
 }
 
-function markProblem({results, explained, subject}: MarkedRun): Marker | undefined {
-  const [problem] = explained?.problems ?? findProblems(results);
-  if (problem === undefined) return undefined;
+function markProblem({results, explained, subject}: MarkedRun): Marker {
+  const problem = (explained?.problems ?? findProblems(results))[0]!;
   const result = chooseToldResult(problem.failures[0], explained?.short?.result);
   const claim = claimSentences(result.shown.failure!.parts).join(' ');
   const fixFirst = explained?.fixFirst;
@@ -138,22 +142,14 @@ function markEarlierLab({lab, part}: EarlierLab, claim: string, subject: Subject
   return {file, line: 1, severity: 'warning', claim: `${claim} ${advice}`};
 }
 
-function markPlainTest({plainTests, subject}: MarkedRun): Marker | undefined {
-  const failed = plainTests.find(({state}) => state === 'failed');
-  if (failed === undefined) return undefined;
+function markPlainTest(failed: PlainTest, subject: Subject): Marker {
   const {error} = failed;
-  const claim = describeError(error);
+  const claim = describeThrown(error);
   const place = findThrower(error, subject);
   if (place !== undefined) return {...place, severity: 'error', claim};
   // A timeout or a thrown string has no frame of the test.
   const file = failed.file ?? path.join(root, 'README.md');
   return {file, line: 1, severity: 'error', claim: `${failed.title}: ${claim}`};
-}
-
-function describeError(error: unknown): string {
-  if (error instanceof LabFailure) return claimSentences(error.parts).join(' ');
-  if (error instanceof Error) return error.message || error.name;
-  return `thrown: ${String(error)}`;
 }
 
 /** The student's own frames come first. A test may also lie outside her folder. */
@@ -168,24 +164,14 @@ function findThrower(error: unknown, subject: Subject): Pick<Marker, 'file' | 'l
   return place && {file: locate(place.file, subject), line: place.line};
 }
 
-function markTypeError({typeErrors = [], subject}: MarkedRun): Marker | undefined {
-  const [first] = typeErrors;
-  if (first === undefined) return undefined;
-  const {file, line, text} = first;
-  return {file: locate(file, subject), line, severity: 'error', claim: text};
-}
-
 /** A `todo()` is no mistake, so it gets only a warning. */
-function markUnwritten({results, subject}: MarkedRun): Marker | undefined {
-  const waiting = results.filter(({shown}) => shown.notWritten !== undefined);
-  const [result] = waiting.toSorted((a, b) => a.shown.notWritten!.lab - b.shown.notWritten!.lab);
-  if (result === undefined) return undefined;
-  const {functionName, file, line} = result.shown.notWritten!;
-  const missing = functionName === 'describe' ? 'Your tests are' : `${functionName}() is`;
+function markUnwritten(result: ScenarioResult, subject: Subject): Marker {
+  const todo = result.shown.notWritten!;
+  const {file, line} = todo;
   const code = subjectForLab(subject, result.lab);
   return {
     file: file === null ? path.join(root, handoutOf(result)) : locate(file, code),
-    line: line ?? 1, severity: 'warning', claim: `${missing} not written yet.`,
+    line: line ?? 1, severity: 'warning', claim: `${notWrittenYet({...todo, file: null})}.`,
   };
 }
 

@@ -39,7 +39,6 @@ const PLACES_MIN = 3;
 const LONG_STORIES = [12, 10];
 /** The tightest room has so many steps. There, a wrapped line takes the place of a step. */
 const STEPS_MIN = 3;
-const QUOTE_LAYOUT = {indent: 4, width: FAILURE_WIDTH};
 /** The callers are all that leads from a program's exception to its mistake. */
 const PROGRAM_FRAMES_MIN = 4;
 const URL_START = /^https?:/;
@@ -129,16 +128,17 @@ export function renderFailure(result: ScenarioResult, options: FailureOptions): 
 
 /** Puts a quote below the frame that names its line, and adds that frame if there is none. */
 export function withQuote(
-  lines: readonly string[], quote: CodeQuote | undefined, look: QuoteLook,
+  lines: readonly string[], quote: CodeQuote | undefined, look: QuoteLook & FailureOptions,
 ): string[] {
   if (quote === undefined) return [...lines];
+  const layout = {indent: 4, width: look.width ?? FAILURE_WIDTH};
   const quoted = [...lines];
   for (const caller of quote.callers ?? []) {
     const position = findFrameLine(quoted, caller, look);
-    const row = paintQuote(caller, {...look, hasShortQuotes: true}, QUOTE_LAYOUT);
+    const row = paintQuote(caller, {...look, hasShortQuotes: true}, layout);
     if (position !== -1) quoted.splice(position + 1, 0, ...row);
   }
-  const rows = paintQuote(quote, look, QUOTE_LAYOUT);
+  const rows = paintQuote(quote, look, layout);
   const position = findFrameLine(quoted, quote, look);
   if (position !== -1) return quoted.toSpliced(position + 1, 0, ...rows);
   const place = tidy(`${quote.file}:${quote.line}`, look);

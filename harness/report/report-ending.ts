@@ -20,8 +20,6 @@ import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
 import {counted, cutAtWord, wrap} from '../world/text-layout';
 
-/** VS Code pins the command over the first row of its terminal. */
-const PINNED_ROWS = 1;
 /** One screen. */
 export const REPORT_LINES_MAX = 45;
 /** The first part of a brief report leaves this many lines for the suspects. */
@@ -94,8 +92,7 @@ export interface Ending {
 
 export function endingLines(ending: Ending): string[] {
   const room = findShortRoom(ending.options);
-  if (room === undefined || hasProblem(ending)) return usualLines(ending);
-  if (hasPassed(ending) && ending.notice === undefined) return usualLines(ending);
+  if (room === undefined) return usualLines(ending);
   const {shortEndingLines} = require('./short-ending') as typeof import('./short-ending');
   return shortEndingLines(ending, room, usualLines);
 }
@@ -106,21 +103,12 @@ export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | un
   const missingRows = Math.max(0, USUAL_TERMINAL_ROWS - size.rows);
   if (missingRows === 0 && size.columns >= WIDTH) return undefined;
   // The sum takes the report's last row.
-  return {rowsMax: screen.rows - missingRows - PINNED_ROWS - 1, columns: size.columns};
-}
-
-function hasProblem({results}: Ending): boolean {
-  return results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
+  return {rowsMax: screen.rows - missingRows - 1, columns: size.columns};
 }
 
 /** The first part has the load errors and the failed unit tests, unless it came early. */
 function hasToldOtherFailures({told}: Ending): boolean {
   return told !== undefined && told.isEarly !== true;
-}
-
-function hasPassed({results, plainTests, end: {typeErrors = []}}: Ending): boolean {
-  return typeErrors.length === 0 && results.every(({verdict}) => verdict === 'passed') &&
-    plainTests.every(({state}) => state !== 'failed');
 }
 
 /** Code that does not load comes first. Its failures and its type errors are not told again. */
@@ -146,10 +134,9 @@ function usualLines(ending: Ending): string[] {
 }
 
 /** Another problem's screen has the command, and so has the ending for a short terminal. */
-function reloadLines(ending: Ending): readonly string[] {
-  const {options} = ending;
-  if (options.screen === undefined || hasProblem(ending)) return [];
-  if (findShortRoom(options) !== undefined) return [];
+function reloadLines({results, options}: Ending): readonly string[] {
+  if (options.screen === undefined || findShortRoom(options) !== undefined) return [];
+  if (results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown))) return [];
   const {retryLines} = require('./problem-lines') as typeof import('./problem-lines');
   return retryLines('fix the code that does not load', options);
 }
@@ -225,12 +212,15 @@ function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: numb
   const {end, options} = ending;
   const fitting = {isFitted: true};
   const sums = sumLines(ending, fitting);
-  const lastLine = sums.pop()!;
+  const sum = sums.pop()!;
   const {typeErrors = []} = end;
   // The screen has that error. If there are others, the list counts and shows it too.
   const listed = typeErrors.every(error => error === explained.advice?.typeError) ? [] : typeErrors;
+  // A small terminal's last rows go to code that does not load.
+  const hasStoppedTests = ending.results.some(({shown}) => failedToLoad(shown));
   const {above, screen} = layOutLastScreen(explained, options, {
-    rowsMax: rows - 1, typeErrorsAbove: listed.length, shortRoom: findShortRoom(options),
+    rowsMax: rows - 1, typeErrorsAbove: listed.length, sum,
+    shortRoom: hasStoppedTests ? undefined : findShortRoom(options),
   });
   const notes = noteLines({...ending, end: {...end, typeErrors: []}}, fitting);
   return [
@@ -238,7 +228,7 @@ function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: numb
       [...notes, ...end.nextLines ?? []], sums, typeErrorLines(listed, options, {isFitted: false}),
     ]),
     ...above.map(line => line.trimEnd()),
-    ...spaced([[...screen, lastLine]]),
+    ...spaced([screen]),
   ];
 }
 

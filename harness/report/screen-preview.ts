@@ -17,10 +17,7 @@ export function previewLines(
 ): readonly string[] {
   const [look] = quotingLooks({...explained, typeErrors: []}, options);
   const {screen, size} = options;
-  const layout = {
-    rowsMax: screen!.rows - 1, columns: size?.columns, typeErrorsAbove: 0,
-    shortRoom: findShortRoom(options),
-  };
+  const layout = {rowsMax: screen!.rows - 1, typeErrorsAbove: 0, shortRoom: findShortRoom(options)};
   const isEarly = explained.isEarly === true;
   const lines = ['', ...layOutLastScreen(explained, {...options, ...look, isEarly}, layout).screen]
     .map(line => line.trimEnd());

@@ -4,139 +4,115 @@
  * The causes are code that does not load, a unit test, an unwritten function, a type error, and an
  * earlier step that has broken.
  * Promises: the usual report stays whole, and a summary of its first failure precedes the sum.
- * Read next: short-screen.ts, the same for a scenario's problem.
+ * Read next: first-problem.ts; short-screen.ts, which shares out the rows.
  */
 import {handoutOf} from '../scenario/outcome';
 import {LabFailure} from '../world/lab-failure';
-import type {Fact} from '../world/lab-failure';
-import {wrap} from '../world/text-layout';
-import {findLoadErrors} from './load-report';
-import {countRows, tidy} from './look';
+import type {FailureParts} from '../world/lab-failure';
+import {describeThrown, findFirstProblem} from './first-problem';
+import type {FirstProblem} from './first-problem';
+import {countRows} from './look';
 import {notWrittenYet} from './not-written';
 import {projectFrames} from './plain-test';
+import {labelledLines, retryLines} from './problem-lines';
 import type {Ending} from './report-ending';
 import {paintQuote, quoteBrokenFile} from './report-quotes';
-import {clipLines, growSections, indentForms} from './screen-sections';
-import type {Lines, ScreenRoom, SizedLook} from './screen-sections';
+import {clipLines} from './screen-sections';
+import type {Forms, Lines, ScreenRoom, SizedLook} from './screen-sections';
 import {
-  claimForms, findComparedValues, labelLines, shortRetryLines, textWidthIn,
+  claimForms, factForms, fillShortScreen, retryForms, sentenceForms, textWidthIn, titleForms,
 } from './short-screen';
+import type {ShortLook} from './short-screen';
 
-const READING_ORDER = ['claim', 'facts', 'place', 'quote', 'hint', 'broken', 'next'] as const;
-const GROWTH_ORDER = [
-  'claim', 'broken', 'hint', 'quote', 'claim', 'facts', 'claim', 'hint', 'next', 'next',
-] as const;
-
-interface Summary {
-  readonly claim: string;
+interface Summary extends Pick<FailureParts, 'claim' | 'facts' | 'why'> {
+  readonly hint?: string | undefined;
+  readonly title?: string;
   /** The words that follow "Next:". */
   readonly task: string;
-  readonly facts?: readonly Fact[];
   readonly place?: string | undefined;
   readonly quote?: Lines;
-  readonly hint?: string | undefined;
-  /** True if the usual ending only says what to write, and the failure is further up. */
-  readonly isUnwritten?: boolean;
 }
 
 /** @param writeUsual writes the ending that a taller terminal gets. */
 export function shortEndingLines(
   ending: Ending, room: ScreenRoom, writeUsual: (ending: Ending) => string[],
 ): string[] {
-  const look = {...ending.options, width: textWidthIn(room)};
-  const summary = summarizeLoadError(ending, look) ?? summarizeUnitTest(ending, look) ??
-    summarizeUnwritten(ending) ?? summarizeTypeError(ending);
+  const {end, options} = ending;
+  const first = findFirstProblem({...ending, ...end, subject: options.testedSubject});
   const lines = writeUsual(ending);
+  if (first?.kind === 'scenario') return lines;
+  const look = {...options, width: textWidthIn(room)};
+  // VS Code may cover the top row, so only a title goes there.
+  const belowTop = {...room, rowsMax: room.rowsMax - 1};
   const notice = ending.notice?.filter(line => line !== '') ?? [];
-  if (summary === undefined) return lines.toSpliced(-1, 0, ...repeatNotice(notice, room, look));
-  const {claim, task, facts = [], place, quote = [], hint, isUnwritten = false} = summary;
-  const retry = shortRetryLines(task, look);
-  const fits = countRows([...lines.slice(0, -1), ...retry], room.columns) <= room.rowsMax;
+  if (first === undefined) return lines.toSpliced(-1, 0, ...repeatNotice(notice, belowTop, look));
+
+  const summary = summarize(first, look);
+  const {title, claim, task, place, quote = [], hint, why} = summary;
+  const retry = retryLines(task, look);
+  const fits = countRows([...lines.slice(0, -1), ...retry], room.columns) <= belowTop.rowsMax;
+  // The usual ending only says what to write, and the failure is further up.
+  const isUnwritten = first.kind === 'unwritten';
   if (fits && !isUnwritten && notice.length === 0) return lines.toSpliced(-1, 0, ...retry);
 
-  const {end} = ending;
+  const labelledForms = (label: string, text?: string): Forms =>
+    (text === undefined ? [] : sentenceForms(labelledLines(label, text, look), look));
+  const code = place === undefined ? [] : clipLines(labelledLines('Code:', place, look), 1, look);
   const usualNext = isUnwritten && end.nextLines?.length ? end.nextLines : retry;
-  const hintLines = (linesMax: number): Lines =>
-    (hint === undefined ? [] : labelLines('Hint:', hint, look, linesMax));
-  const factLines = (shown: typeof facts, linesMax: number): Lines =>
-    shown.flatMap(({who, what}) =>
-      clipLines(wrap(tidy(`${who.padEnd(8)} ${what}`, look), look.width), linesMax, look));
-  const values = findComparedValues(facts);
-  const firstFacts = values.length > 0 ? values : facts.slice(0, 1);
-  const shown = growSections({
-    claim: indentForms(claimForms([claim], look)),
-    facts: indentForms([factLines(firstFacts, 1), factLines(facts, 2)]),
-    place: [place === undefined ? [] : labelLines('Code:', place, look, 1)],
-    quote: [[], quote],
-    hint: [[], hintLines(2), hintLines(Infinity)],
-    broken: [[], notice.filter(isHeadline)],
-    next: [shortRetryLines(task, look, 1), retry, usualNext],
-  }, {...room, readingOrder: READING_ORDER, growthOrder: GROWTH_ORDER});
+  const shown = fillShortScreen({
+    heading: title === undefined ? [] : titleForms(title, look),
+    claim: claimForms([claim], look),
+    facts: factForms(summary, look),
+    why: labelledForms('Why:', why?.text),
+    advice: labelledForms('Hint:', hint),
+    suspects: [code, [...code, ...quote]],
+    loss: [notice.filter(isHeadline)],
+    next: [...retryForms(retry, look), usualNext],
+  }, lines.at(-1), look, title === undefined ? belowTop : room);
   const hasTakenNext = shown.get('next') === end.nextLines;
   const above = hasTakenNext ? writeUsual({...ending, end: {...end, nextLines: []}}) : lines;
-  return above.toSpliced(-1, 0, '', ...[...shown.values()].flat());
+  return [...above.slice(0, -1), '', ...shown.values()].flat();
 }
 
 /** A notice has a headline, the failure's claim, and a command on its last line. */
 function repeatNotice(notice: Lines, room: ScreenRoom, look: SizedLook): Lines {
-  if (notice.length === 0) return [];
+  if (countRows(notice, room.columns) <= room.rowsMax) return notice.length ? ['', ...notice] : [];
   const details = notice.slice(0, -1).filter(line => !isHeadline(line));
-  const firstDetail = clipLines(details, 1, look);
-  const shown = growSections({
-    headline: [notice.filter(isHeadline)],
-    details: [firstDetail, details],
-    command: [notice.slice(-1)],
-  }, {...room, readingOrder: ['headline', 'details', 'command'], growthOrder: ['details']});
-  return ['', ...[...shown.values()].flat()];
+  return ['', ...notice.filter(isHeadline), ...clipLines(details, 1, look), notice.at(-1)!];
 }
 
 function isHeadline(line: string): boolean {
   return !line.startsWith(' ');
 }
 
-function summarizeLoadError({results, end, options}: Ending, look: SizedLook): Summary | undefined {
-  const [error] = findLoadErrors(results, end.typeErrors, options.testedSubject);
-  if (error === undefined) return undefined;
-  const {claim, hint, brokenFile} = error;
-  const {file, line} = brokenFile;
-  const quote = options.readCode && quoteBrokenFile(brokenFile, options.readCode);
-  return {
-    claim, hint,
-    task: 'fix the code that does not load',
-    place: line === undefined ? file : `${file}:${line}`,
-    quote: paintQuote(quote, {...look, hasShortQuotes: true}, {indent: 2, width: look.width}),
-  };
-}
-
-function summarizeUnitTest({plainTests}: Ending, look: SizedLook): Summary | undefined {
-  const test = plainTests.find(({state}) => state === 'failed');
-  if (test === undefined) return undefined;
-  const {error, title} = test;
-  const task = 'make this test pass';
-  const name = {who: 'Test', what: title};
-  if (!(error instanceof Error)) return {claim: `thrown: ${String(error)}`, facts: [name], task};
-  const [frame] = projectFrames(error.stack ?? '', look);
-  const place = frame?.replace(/^ at /, '');
-  if (error instanceof LabFailure) {
-    const {claim, facts = [], hint} = error.parts;
-    return {claim, facts, hint, place, task};
+function summarize(first: Exclude<FirstProblem, {kind: 'scenario'}>, look: ShortLook): Summary {
+  if (first.kind === 'load error') {
+    const {file, line} = first.error.brokenFile;
+    const quote = look.readCode && quoteBrokenFile(first.error.brokenFile, look.readCode);
+    return {
+      ...first.error,
+      task: 'fix the code that does not load',
+      place: line === undefined ? file : `${file}:${line}`,
+      quote: paintQuote(quote, {...look, hasShortQuotes: true}, {width: look.width}),
+    };
   }
-  const message = (error.message || error.name).replace(/\s+/g, ' ');
-  return {claim: message, facts: [name], place, task};
-}
-
-function summarizeUnwritten({results}: Ending): Summary | undefined {
-  const waiting = results.filter(({shown}) => shown.notWritten !== undefined);
-  const [first] = waiting.toSorted((a, b) => a.shown.notWritten!.lab - b.shown.notWritten!.lab);
-  if (first === undefined) return undefined;
-  const todo = first.shown.notWritten!;
-  const task = todo.lab === first.lab ? `write it (see ${handoutOf(first)})` : 'write it';
-  return {claim: notWrittenYet(todo), task, isUnwritten: true};
-}
-
-function summarizeTypeError({end: {typeErrors = []}}: Ending): Summary | undefined {
-  const [error] = typeErrors;
-  if (error === undefined) return undefined;
-  const {file, line, column, text, hint} = error;
-  return {claim: text, hint, place: `${file}:${line}:${column}`, task: 'fix this type error'};
+  if (first.kind === 'unit test') {
+    const {error, title} = first.test;
+    const [frame] = error instanceof Error ? projectFrames(error.stack ?? '', look) : [];
+    return {
+      ...error instanceof LabFailure && error.parts,
+      title,
+      claim: describeThrown(error).replace(/\s+/g, ' '),
+      place: frame?.replace(/^ at /, ''),
+      task: 'make this test pass',
+    };
+  }
+  if (first.kind === 'type error') {
+    const {file, line, column, text, hint} = first.error;
+    return {claim: text, hint, place: `${file}:${line}:${column}`, task: 'fix this type error'};
+  }
+  const {result} = first;
+  const todo = result.shown.notWritten!;
+  const task = todo.lab === result.lab ? `write it (see ${handoutOf(result)})` : 'write it';
+  return {claim: notWrittenYet(todo), task};
 }

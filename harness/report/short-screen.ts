@@ -1,131 +1,131 @@
 /**
- * The sections of a last screen for a terminal below 24 rows or 100 columns, as in VS Code.
+ * Lays out a last screen for a terminal below 24 rows or 100 columns, as in VS Code.
  *
- * Promises: the shortest forms take one row each for the claim, the expected value, the actual
- * value or the deciding step, another problem's loss of data, the first suspect and the next
- * command. Only a command can take more.
+ * Promises: the test's title, the claim, one row of suspects and the warning about lost data always
+ * stay. Spare rows go to sentences before data.
  * Read next: last-screen.ts, which prints the whole form of a shortened section above the screen.
  */
-import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
-import {ERROR_OF_TEST} from '../scenario/test-error';
-import type {Fact} from '../world/lab-failure';
+import type {Fact, FailureParts} from '../world/lab-failure';
 import {wrap} from '../world/text-layout';
-import {isChronicle, layOutFacts} from './fact-layout';
-import {fitSteps} from './fitted-steps';
+import {layOutFacts} from './fact-layout';
 import type {SectionName, Sections} from './last-screen';
-import {paintFor, tidy} from './look';
-import {LABEL_WIDTH, commandLine} from './problem-lines';
+import {countRows, paintFor, tidy} from './look';
+import {commandLine, labelledLines, losesData} from './problem-lines';
 import type {ExplainedProblems, ProblemOptions} from './problem-lines';
 import {claimSentences} from './render-failure';
-import type {FailureOptions, FailureWriter} from './render-failure';
+import type {FailureWriter} from './render-failure';
 import {paintQuote} from './report-quotes';
-import {clipLines, indent, indentForms} from './screen-sections';
+import {MARGIN, clipLines, growSections, indent} from './screen-sections';
 import type {Forms, Lines, ScreenRoom, SizedLook} from './screen-sections';
-import {stepTable} from './step-table';
 
-const MARGIN = 2;
 const WIDTH_MIN = 30;
 /** Longer lines are hard to read, even if the terminal has room for them. */
 const WIDTH_MAX = 130;
-const STEPS_MAX = 8;
 const EXPECTED = /^[Ee]xpected\b/;
+/** A sentence grows row by row, so that no data takes a row that it needs. */
+const SENTENCE_ROWS = [1, 2, 3, 4, 5, Infinity];
 
-export const SHORT_GROWTH_ORDER: readonly SectionName[] = [
-  'claim', 'steps', 'facts', 'picture', 'claim', 'facts', 'claim', 'suspects', 'advice', 'facts',
-  'stack', 'advice', 'types', 'suspects', 'facts', 'steps', 'steps', 'cause', 'heading', 'next',
-  'snippet', 'suspects', 'steps', 'why', 'steps', 'steps', 'stack', 'gap',
+const READING_ORDER: readonly SectionName[] = [
+  'heading', 'claim', 'facts', 'why', 'snippet', 'steps', 'stack', 'cause', 'types', 'advice',
+  'picture', 'gap', 'suspects', 'loss', 'next',
+];
+const GROWTH_ORDER: readonly SectionName[] = [
+  'claim', 'claim', 'suspects', ...inFull('advice'), 'claim', 'facts', ...inFull('cause'),
+  'picture', ...inFull('why'), 'stack', 'heading', 'types', 'facts', 'facts', 'steps', 'next',
+  'picture', 'suspects', 'snippet', 'steps', 'why', 'suspects', 'steps', 'steps', 'next', 'stack',
+  'gap',
 ];
 
-type ShortLook = FailureOptions & ProblemOptions & SizedLook;
+export type ShortLook = ProblemOptions & SizedLook;
 
 interface ToldProblem {
   readonly explained: ExplainedProblems;
   readonly result: ScenarioResult;
-  readonly look: FailureOptions & ProblemOptions;
   readonly writer: FailureWriter;
+}
+
+function inFull(name: SectionName): readonly SectionName[] {
+  return SENTENCE_ROWS.map(() => name);
 }
 
 export function textWidthIn({columns}: ScreenRoom): number {
   return Math.max(WIDTH_MIN, Math.min(columns, WIDTH_MAX) - MARGIN);
 }
 
-export function shortSections(usual: Sections, told: ToldProblem, room: ScreenRoom): Sections {
-  const look = {...told.look, width: textWidthIn(room)};
-  const {parts} = told.result.shown.failure!;
-  const hasValues = findComparedValues(parts.facts ?? []).length > 0;
-  const deciding = decidingForms(told.result, look);
-  const needsStep = deciding[0]!.length > 0 && !hasValues;
+export function shortSections(usual: Sections, told: ToldProblem, look: ShortLook): Sections {
+  const {explained: {problems}, result, writer} = told;
+  const {parts} = result.shown.failure!;
+  const why = indent(writer.label('Why', parts.why?.text ?? ''));
+  // The count of steps would make the link wrap.
+  const link = indent(writer.picture().map(line => line.replace(/ \(\d+ steps?\)$/, '')));
+  const which = losesData(problems[0]!) ? 'This' : 'Another';
   return {
     ...usual,
-    claim: indentForms(claimForms(claimSentences(parts), look)),
-    facts: indentForms(factForms(told, look, {needsStep})),
-    steps: [...indentForms(needsStep ? deciding : deciding.with(0, [])), ...usual.steps],
-    advice: [[], ...usual.advice],
+    heading: [...titleForms(result.title, look), usual.heading.at(-1)!],
+    claim: claimForms(claimSentences(parts), look),
+    facts: [...factForms(parts, look), usual.facts.at(-1)!],
+    why: [...sentenceForms(why, look), usual.why.at(-1)!],
+    steps: [[], ...usual.steps],
+    cause: sentenceForms(usual.cause.at(-1)!, look),
+    advice: sentenceForms(usual.advice.at(-1)!, look),
+    picture: [[], parts.isDirect === true ? [] : link, link],
     suspects: suspectForms(told, look),
-    next: nextForms(told, look) ?? usual.next,
+    loss: [problems.some(losesData) ? [`${which} bug can lose data.`] : []],
   };
+}
+
+/** Scripts read the last line of a run that has ended, so only a watch adds words to its sum. */
+export function fillShortScreen(
+  sections: Partial<Sections>, sum: string | undefined, look: ShortLook, room: ScreenRoom,
+): ReadonlyMap<SectionName | 'sum', Lines> {
+  const note = [...sections.loss?.[0] ?? [], 'Scroll up for the rest.'].join(' ');
+  const joined = `${sum}. ${note}`;
+  const isJoined = look.screen?.command === undefined && countRows([joined], room.columns) === 1;
+  const loss = sum === undefined || isJoined ? [] : wrap(note, room.columns);
+  const plan = {...room, readingOrder: READING_ORDER, growthOrder: GROWTH_ORDER};
+  const shown = growSections({...sections, loss: [loss]}, plan);
+  return sum === undefined ? shown : new Map([...shown, ['sum', [isJoined ? joined : sum]]]);
+}
+
+export function sentenceForms(lines: Lines, look: SizedLook): Forms {
+  return [[], ...SENTENCE_ROWS.map(linesMax => clipLines(lines, linesMax, look))];
+}
+
+export function titleForms(title: string, look: SizedLook): Forms {
+  const lines = indent(wrap(tidy(`Test: ${title}`, look), look.width));
+  return [clipLines(lines, 1, look), lines];
 }
 
 export function claimForms(sentences: Lines, look: SizedLook): Forms {
   const paint = paintFor(look);
-  const lines = sentences.flatMap(text => wrap(tidy(text, look), look.width));
+  const lines = indent(sentences.flatMap(text => wrap(tidy(text, look), look.width)));
   return [1, 2, 3, Infinity].map(linesMax =>
     clipLines(lines, linesMax, look).map(line => paint.bold(paint.red(line))));
 }
 
-/** The deciding step has an input and its effects. The last effect is nearest to the failure. */
-function decidingForms(result: ScenarioResult, look: ShortLook): Forms {
-  const failure = result.shown.failure!;
-  const {steps} = fitSteps(failure, {most: STEPS_MAX, full: STEPS_MAX});
-  const deciding = steps.filter(({isDeciding}) => isDeciding);
-  if (deciding.length === 0 || failure.parts.code !== undefined) return [[], [], []];
-  const writeTable = (shown: typeof steps): Lines =>
-    stepTable({steps: shown, gaps: new Set()}, look.width, look);
-  const rows = writeTable(deciding.map(step => ({...step, isWhole: false})));
-  const ends = rows.length === 1 ? rows : [rows[0]!, rows.at(-1)!];
-  return [rows.slice(0, 1), ends, writeTable(deciding)];
-}
-
 /** A direct test names the actual value "Got". Other tests put it before the expected one. */
-export function findComparedValues(facts: readonly Fact[]): readonly Fact[] {
+function findComparedValues(facts: readonly Fact[]): readonly Fact[] {
   const position = facts.findIndex(({who}) => EXPECTED.test(who));
   if (position === -1) return [];
   const first = facts[position + 1]?.who === 'Got' ? position : position - 1;
   return facts.slice(Math.max(0, first), first + 2);
 }
 
-/** The two values come first, then the call, and then the state. */
-function factForms(
-  {result, writer}: ToldProblem, look: ShortLook, {needsStep}: {readonly needsStep: boolean},
+/** The two values come first, then the call, and then the state. No fact repeats the claim. */
+export function factForms(
+  {claim, facts = []}: Pick<FailureParts, 'claim' | 'facts'>, look: SizedLook,
 ): Forms {
-  const facts = result.shown.failure!.parts.facts ?? [];
-  const whole = writer.factLines(10);
+  const claimWords = claim.split(/\W+/);
+  const isInClaim = ({what}: Fact): boolean =>
+    what.match(/\w+/g)?.every(word => claimWords.includes(word)) ?? claim.includes(what);
   const values = findComparedValues(facts);
-  const compared = facts.filter(fact => fact.who === 'Call' || values.includes(fact));
-  const narrow = {...look, width: look.width - MARGIN};
-  const layOut = (chosen: readonly Fact[], linesMax: number): Lines => {
-    const labelWidth = Math.max(...chosen.map(({who}) => who.length));
-    return indent(chosen.flatMap(fact => {
-      const padded = {...fact, who: fact.who.padEnd(labelWidth)};
-      const lines = layOutFacts([padded], look, {width: look.width, linesMax: Infinity});
-      return clipLines(lines, linesMax, narrow);
-    }));
-  };
-  if (compared.length === 0) {
-    const fewFacts = [needsStep ? 0 : 1, 2, 3].map(count => layOut(chooseFacts(facts, count), 1));
-    return [...fewFacts, writer.factLines(6), whole];
-  }
-  const firstFacts = values.length === 0 ? compared : values;
-  return [
-    layOut(firstFacts, 1), layOut(compared, 1), layOut(compared, 2),
-    layOut(compared, Infinity), whole,
-  ];
-}
-
-function chooseFacts(facts: readonly Fact[], count: number): readonly Fact[] {
-  const start = isChronicle(facts) ? Math.max(0, facts.length - count) : 0;
-  return facts.slice(start, start + count);
+  const calls = facts.filter(({who}) => who === 'Call');
+  const repeated = [values, calls].filter(group => group.every(isInClaim)).flat();
+  return [[], values, [...values, ...calls], facts].map(chosen => {
+    const news = facts.filter(fact => chosen.includes(fact) && !repeated.includes(fact));
+    return indent(indent(layOutFacts(news, look, {width: look.width, linesMax: 10})));
+  });
 }
 
 function suspectForms({explained, result}: ToldProblem, look: ShortLook): Forms {
@@ -134,49 +134,22 @@ function suspectForms({explained, result}: ToldProblem, look: ShortLook): Forms 
   if (fixFirst === undefined) {
     const {places = [], stack = []} = result.shown.failure!.parts;
     const known = places.length > 0 ? places : stack.slice(0, 1);
-    return [1, 3].map(count => known.slice(0, count)
-      .flatMap((place, position) => labelLines(position === 0 ? 'Code:' : '', place, look, 1)));
+    const lines = labelledLines('Code:', known.slice(0, 3).join(', '), look);
+    return known.length === 0 ? [[]] : [clipLines(lines, 1, look), lines];
   }
-  const {place, remark, otherPlaces = [], isUnsure = false} = fixFirst;
-  const label = isUnsure ? 'Suspects:' : 'Fix first:';
-  const first = labelLines(label, place, look, 1);
-  const all = labelLines(label, [place, ...otherPlaces].join(', '), look);
-  const why = remark === undefined ? [] : labelLines('', remark, look);
+  const {place, line, remark, otherPlaces = [], isUnsure = false} = fixFirst;
+  const list = (others: Lines): Lines =>
+    labelledLines(isUnsure ? 'Suspects:' : 'Fix first:', [place, ...others].join(', '), look);
+  const first = clipLines(list(otherPlaces.map(other => other.replace(/ \(.*/, ''))), 1, look);
   const quote = paintQuote(look.quotes?.ofFixFirst, {...look, hasShortQuotes: true},
-    {indent: LABEL_WIDTH, width: look.width});
-  const shortest = all.length === 1 ? all : first;
-  return [
-    shortest, [...shortest, ...quote], [...shortest, ...why, ...quote], [...all, ...why, ...quote],
-  ];
+    {width: look.width});
+  const rest = [...remark === undefined ? [] : labelledLines('', remark, look), ...quote];
+  const proven = line === undefined ? first : [...first, ...quote];
+  return [first, proven, [...first, ...rest], [...list(otherPlaces), ...rest]];
 }
 
-/** Returns undefined if the usual line is short already. */
-function nextForms({explained}: ToldProblem, look: ShortLook): Forms | undefined {
-  const [first] = explained.problems[0]!.failures;
-  const isOwnProblem = explained.fixFirst?.kind !== 'earlier lab' &&
-    first.shown.failure!.parts.rule !== ERROR_OF_TEST;
-  if (explained.isSearching === true || !isOwnProblem) return undefined;
-  const task = `fix this problem (see ${handoutOf(first)})`;
-  const whole = shortRetryLines(task, look);
-  return [whole.length === 1 ? whole : shortRetryLines('fix this problem', look, 1), whole];
-}
-
-/** The task and the command share a line if they can. If they must, the task is left out. */
-export function shortRetryLines(
-  task: string, look: ProblemOptions & SizedLook, linesMax = Infinity,
-): Lines {
+/** A run that has ended always shows its command. A watch says that it waits for a save. */
+export function retryForms(whole: Lines, look: ProblemOptions): Forms {
   const command = look.screen?.command;
-  if (command === undefined) return labelLines('Next:', `${task}, and save.`, look, linesMax);
-  const joined = labelLines('Next:', `${task}, and run: ${command}`, look);
-  if (joined.length === 1) return joined;
-  if (linesMax === 1) return [commandLine('Next:', command, look)];
-  return [...labelLines('Next:', `${task}, and run:`, look), commandLine('', command, look)];
-}
-
-export function labelLines(
-  label: string, text: string, look: SizedLook, linesMax = Infinity,
-): Lines {
-  const width = look.width + MARGIN - LABEL_WIDTH;
-  return clipLines(wrap(tidy(text, look), width), linesMax, {...look, width})
-    .map((line, position) => commandLine(position === 0 ? label : '', line, look));
+  return [command === undefined ? [] : [commandLine('Next:', command, look)], whole];
 }

@@ -101,8 +101,9 @@ describe('a mistake in a folder with a space in its name', () => {
     fs.writeFileSync(vote, unsolved);
     const nextRun = startTask(['--require', path.join(__dirname, 'fixtures/as-terminal.js')],
       {tests: ['warm-up', '--step', '1'], LINES: '11'});
-    const inView = (await nextRun()).slice(-9).join('\n');
-    expect(inView).to.include('Picture http:').and.match(/^! S1 and S3 are both leaders/m);
+    const inView = (await nextRun()).slice(-10).join('\n');
+    expect(inView).to.include('Picture http:').and.include('S1 and S3 are both leaders')
+      .and.include('already voted').and.include('can lose data');
     const fix = '$&  if (server.votedFor !== null) return;\n';
     const solved = unsolved.replace(/^export function onVoteForMe.*\n/m, fix);
     fs.writeFileSync(vote, solved, {flag: 'r+'});

@@ -110,7 +110,8 @@ describe('the first part of a report', () => {
   it('fits a narrow terminal, so that the claim stays on the screen', () => {
     for (const columns of [60, 70, 80]) {
       const {first} = printInParts([safetyStory()], {}, {...SCREEN, size: {columns, rows: 24}});
-      const preview = first.slice(first.indexOf('\nProblem 1')).split('\n');
+      const preview = first.slice(first.indexOf('\n  Test: ')).split('\n');
+      expect(preview.join(' ')).to.include('is broken');
       expect(countRows(preview, columns), `${columns} columns`).to.be.below(24);
     }
   });

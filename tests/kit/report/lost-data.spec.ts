@@ -74,15 +74,15 @@ describe('a loss of data that is not problem 1', () => {
     expect(text).to.match(FIRST_OTHER).and.not.include('The claim of fixed');
   });
 
-  it('has its mark among the rows that stay in view, beside problem 1', () => {
+  it('has its warning among the rows that stay in view, beside problem 1', () => {
     for (const rows of [11, 15, 24]) {
       for (const ownRows of [0, WATCH_LINES]) {
         const screen = {...SCREEN.screen, rows: 23 - ownRows};
         const size = {rows, columns: 100};
         const lines = print({brief: true, screen, size}).trimEnd().split('\n');
-        const coveredRows = rows < 24 ? 2 : 1;
-        const visible = lines.slice(coveredRows + ownRows - rows).join('\n');
-        expect(visible, `${rows} rows`).to.match(/stall-0.*Got.*\n! .*lose data.*vote \(.*Next:/s);
+        const visible = lines.slice(1 + ownRows - rows).join('\n');
+        expect(visible, `${rows} rows`).to.match(/stall-0.*Another \w+ can lose data.*Next:/s)
+          .and.include('vote (');
       }
     }
   });

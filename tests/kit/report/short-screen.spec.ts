@@ -5,11 +5,14 @@ import type {LabReportOptions} from '../../../harness/report/lab-report';
 import {PLAIN, countRows} from '../../../harness/report/look';
 import type {PlainTest} from '../../../harness/report/plain-test';
 import type {ExplainedProblems} from '../../../harness/report/problem-lines';
+import {findMarker} from '../../../harness/report/problem-marker';
 import {findProblems} from '../../../harness/report/problems';
 import type {ReportEnd} from '../../../harness/report/report-ending';
 import {WATCH_LINES} from '../../../harness/runner/test-options';
 import {findLab} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
+import {findSubject} from '../../../harness/scenario/subject';
+import {LabFailure} from '../../../harness/world/lab-failure';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {progressStory, safetyStory} from './stories';
 import {failed, passed, waiting} from './trace-builder';
@@ -23,6 +26,7 @@ interface Terminal {
 interface Run {
   readonly notice?: readonly string[];
   readonly result?: ScenarioResult;
+  readonly second?: ScenarioResult;
   readonly plainTest?: PlainTest;
   readonly found?: Partial<ExplainedProblems>;
   readonly end?: ReportEnd;
@@ -41,11 +45,21 @@ const DIRECT = failed({
   ...PARTS, code: [], isDirect: true,
   facts: ['State', 'Call', 'Expected', 'Got'].map(who => ({who, what: `${LONG}end-of-${who}`})),
 });
+const WHY = 'The leader counts itself too, so two answers are a majority of five servers. ' +
+  'A server that has not answered counts as index 0.';
+const COUNTED: FailureParts = {
+  kind: 'contract', rule: 'by-majority', code: [], isDirect: true, why: {source: '§5.3', text: WHY},
+  claim: 'After count(server), commitIndex is 12 — it must be 11.',
+  facts: [
+    {who: 'State', what: 'S1 is a leader'}, {who: 'Call', what: 'count(server)'},
+    {who: 'Expected', what: 'commitIndex is 11'}, {who: 'Got', what: 'commitIndex is 12'},
+  ],
+};
 const TYPE_ERRORS = Array.from({length: 20}, (_, count) => (
   {file: 'skeleton/a.ts', line: count + 1, column: 1, text: 'TS1: No such name.'}
 ));
 const TERMINALS: readonly Terminal[] = [11, 12, 15, 19, 23].flatMap(rows =>
-  [80, 125].flatMap(columns => [{rows, columns}, {rows, columns, isWatch: true}]))
+  [75, 125].flatMap(columns => [{rows, columns}, {rows, columns, isWatch: true}]))
   .concat([{rows: 24, columns: 80}, {rows: 24, columns: 80, isWatch: true}]);
 
 /** A step is marked only after the experiments on the run's messages. */
@@ -59,10 +73,14 @@ function optionsFor({rows, columns, isWatch}: Terminal): Omit<LabReportOptions, 
   return {...PLAIN, brief: true, screen, size: {rows, columns}};
 }
 
+function listResults({result, second}: Run): readonly ScenarioResult[] {
+  return [result, second].filter(each => each !== undefined);
+}
+
 function print(run: Run, options: Omit<LabReportOptions, 'write'>): string {
   let text = '';
   const report = new LabReport({...options, write: more => { text += more; }});
-  const results = run.result === undefined ? [] : [run.result];
+  const results = listResults(run);
   report.notice(run.notice);
   for (const result of results) report.result(result);
   if (run.plainTest !== undefined) report.plainTest(run.plainTest);
@@ -71,33 +89,39 @@ function print(run: Run, options: Omit<LabReportOptions, 'write'>): string {
   return text;
 }
 
-/** The prompt takes a row, and VS Code pins the command over another. */
+/** The prompt takes a row. */
 function findVisibleText(run: Run, terminal: Terminal): string {
   const row = new RegExp(`.{1,${terminal.columns}}`, 'g');
   const lines = print(run, optionsFor(terminal)).trimEnd().split('\n');
-  const count = terminal.rows - 2 - (terminal.isWatch ? WATCH_LINES : 0);
+  const count = terminal.rows - 1 - (terminal.isWatch ? WATCH_LINES : 0);
   return lines.flatMap(line => line.match(row) ?? ['']).slice(-count).join('\n');
+}
+
+function findVisibleWords(run: Run, terminal: Terminal): string {
+  return findVisibleText(run, terminal).replace(/\s+/g, ' ');
 }
 
 describe('the last screen of a short terminal', () => {
   const compared = [{who: 'S1', what: 'sent nothing'}, {who: 'expected', what: 'a vote'}];
   const error = new Error(`expected 1 to equal 2 ${LONG}`);
   const cases: readonly [string, Run, RegExp][] = [
-    ['a direct test', {result: DIRECT}, /It broke.*Expected +word.*Got +word.*vote \(/s],
-    ['a comparison in a scenario', {result: failed({...PARTS, facts: compared})},
+    ['a direct test', {result: DIRECT}, /Test: .*It broke.*Hint +word.*vote \(.*helper0/s],
+    ['a comparison in a scenario',
+      {result: failed({kind: 'contract', claim: 'It broke.', facts: compared})},
       /It broke.*sent nothing.*a vote.*vote \(/s],
-    ['a broken rule', {result: withDecidingStep(safetyStory())}, /is broken.*\n +> +t=.*vote \(/s],
-    ['a stall', {result: progressStory()}, /No .*\n +(S\d|> +t=).*vote \(/s],
+    ['a broken rule', {result: withDecidingStep(safetyStory())},
+      /is broken.*"loss".*Which term.*vote \(/s],
+    ['a stall', {result: progressStory()}, /No .*vote \(/s],
     ['a thrown error without a suspect', {
       result: failed({...PARTS, stack: ['ask (skeleton/a.ts:7)']}), found: {fixFirst: undefined},
     }, /It broke.*ask \(skeleton\/a.ts:7\)/s],
     ['a failure beside type errors', {
       result: DIRECT, found: {advice: {typeError: TYPE_ERRORS[0]!}}, end: {typeErrors: TYPE_ERRORS},
-    }, /It broke.*Expected.*Got.*vote \(/s],
+    }, /It broke.*No such name.*vote \(/s],
     ['code that does not load',
       {result: failed({...PARTS, brokenFile: {file: 'skeleton/a.ts', line: 3}})}, /It broke/],
     ['a unit test', {plainTest: {path: ['mine'], title: 'counts', state: 'failed', error}},
-      /expected 1 to equal 2/],
+      /counts.*expected 1 to equal 2/s],
     ['an unwritten function', {result: waiting('vote', 31), end: {nextLines: Array(30).fill('.')}},
       /vote\(\) is not written yet: skeleton\/election.ts:31/],
     ['type errors alone', {result: passed(), end: {typeErrors: TYPE_ERRORS}},
@@ -110,8 +134,8 @@ describe('the last screen of a short terminal', () => {
         const visible = findVisibleText(run, terminal);
         const where = `${JSON.stringify(terminal)}\n${visible}\n`;
         expect(visible, where).to.match(essentials);
-        expect(visible, where).to.include(terminal.isWatch ? 'and save.' : COMMAND);
-        expect(visible, where).to.match(/\n\d+ passed, [^\n]+$/);
+        if (terminal.isWatch) continue;
+        expect(visible, where).to.include(COMMAND).and.match(/\n\d+ passed, \d+ (failed|to go)$/);
       }
     });
   }
@@ -120,7 +144,7 @@ describe('the last screen of a short terminal', () => {
     const found = {fixFirst: {kind: 'earlier lab', lab: findLab('log')}} as const;
     for (const terminal of TERMINALS) {
       expect(findVisibleText({result: DIRECT, found}, terminal))
-        .to.match(/It broke.*Expected.*Got.*Fix lab 1 first/s);
+        .to.match(/It broke.*Fix lab 1 first/s);
     }
   });
 
@@ -132,13 +156,43 @@ describe('the last screen of a short terminal', () => {
     }
   });
 
-  it('marks the claim instead, if that line would push out the picture', () => {
-    const run = {result: withDecidingStep(safetyStory())};
-    const texts = [9, 10, 11, 12].map(rows =>
-      print(run, {...optionsFor({rows, columns: 300}), tracePathOf: () => 'traces/run.html'}));
-    const marked = texts.filter(text => /^! .*is broken/m.test(text));
-    expect(marked).to.not.have.length(0);
-    for (const text of marked) expect(text).to.match(/^! .*is broken.*Picture/ms);
+  it('has the whole hint, and says that the rest is above', () => {
+    const run = {result: failed({...COUNTED, hint: WHY, why: {source: '§5.3', text: LONG}})};
+    for (const terminal of TERMINALS) {
+      expect(findVisibleWords(run, terminal)).to.include(`Hint ${WHY}`).and.include('Scroll up');
+    }
+  });
+
+  it('says why the rule matters, and does not repeat the values of the claim', () => {
+    const error = new LabFailure(COUNTED);
+    const plainTest = {path: ['mine'], title: 'counts', state: 'failed', error} as const;
+    for (const isWatch of [false, true]) {
+      for (const run of [{result: failed(COUNTED)}, {plainTest, end: {typeErrors: TYPE_ERRORS}}]) {
+        const words = findVisibleWords(run, {rows: 11, columns: 75, isWatch});
+        expect(words).to.include(WHY).and.not.match(/Expected|Got|Call/);
+      }
+    }
+  });
+
+  it('gives the top row to the title, which VS Code may cover', () => {
+    for (const isWatch of [false, true]) {
+      expect(findVisibleText({result: DIRECT}, {rows: 11, columns: 75, isWatch}))
+        .to.match(/^ {2}Test: .*\n {2}It broke/);
+    }
+  });
+
+  it('tells the problem that the editor marks', () => {
+    const broken = failed({...PARTS, claim: 'No file.', brokenFile: {file: 'skeleton/a.ts'}});
+    const runs: readonly [Run, string][] = [
+      [{result: waiting('vote', 31), end: {typeErrors: TYPE_ERRORS}}, 'TS1: No such name.'],
+      [{result: DIRECT, second: broken}, 'No file.'],
+    ];
+    for (const [run, claim] of runs) {
+      const subject = findSubject('skeleton');
+      const marker = findMarker({...run.end, results: listResults(run), plainTests: [], subject});
+      expect(marker?.claim).to.equal(claim);
+      expect(findVisibleText(run, {rows: 11, columns: 75})).to.include(claim);
+    }
   });
 
   it('repeats the notice of a broken earlier step', () => {
