@@ -172,8 +172,8 @@ export const CODE_RULES = {
       {
         // A timer calls its function with null as `this`.
         situation: 'callback', form: /\bnull\b|\bprivate\b/,
-        hint: 'Does that line use `this`? A method loses it when you pass it on as a value, ' +
-          'as in setTimeout(object.method, ms).',
+        hint: 'Did you give a timer a method or a `function`? Both lose `this`. Use an arrow: ' +
+          'setTimeout(() => this.method(), ms).',
       },
       {
         situation: 'snapshot',

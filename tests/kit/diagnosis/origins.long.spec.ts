@@ -253,9 +253,9 @@ describe('the cause of a failure', () => {
   });
 
   for (const [callback, says] of [
-    ['this.server.startElection', /that line use `this`/],
-    ['this.onElectionTimeout', /that line use `this`/],
-    ['function () { this.onElectionTimeout(); }', /that line use `this`/],
+    ['this.server.startElection', /lose `this`.*\(\) => /],
+    ['this.onElectionTimeout', /lose `this`.*\(\) => /],
+    ['function () { this.onElectionTimeout(); }', /lose `this`.*\(\) => /],
     ['() => [null].forEach(one => one.x)', /^$/],
     ['() => this.server.state.snapshot.data', /^$/],
     ['() => {\n const none = null;\n none.x; // Not this.x\n}', /^$/],
