@@ -80,6 +80,7 @@ class BusyClient {
 
   async countRequestsInSilence(): Promise<number> {
     const countBefore = this.sent.length;
+    this.run.noteSettings({requestTimeoutMs: TIMEOUT_MS});
     await this.run.wait(SILENCE_MS);
     return this.sent.length - countBefore;
   }
