@@ -26,6 +26,7 @@ export const SITUATIONS: Readonly<Record<Situation, (run: SituatedRun) => boolea
   restart: run => hasOwnRecords(run) && endsWith(run, 'boot'),
   restarted: run =>
     hasOwnRecords(run) && involvedServers(run).some(({id}) => hasRestarted(id, run)),
+  compaction: hasCompaction,
   install: run => endsWith(run, 'InstallSnapshot'),
   installResults: run => endsWith(run, 'InstallSnapshotResults'),
   take: run => endsWith(run, 'takeSnapshot'),
@@ -57,6 +58,17 @@ function hasTimers(run: SituatedRun): boolean {
 
 function hasOwnRecords(run: SituatedRun): boolean {
   return isOfCoreLab(run) && needsOf(run.lab).records === 'student';
+}
+
+/** A faulty server may have lost its snapshot, so the trace counts too. */
+function hasCompaction({servers, steps}: SituatedRun): boolean {
+  return servers.some(server => snapshotIndex(server) > 0) || steps.some(isOfCompaction);
+}
+
+function isOfCompaction(step: Step): boolean {
+  if (step.kind === 'effect') return step.effect.kind === 'rewrite';
+  if (step.kind !== 'input') return false;
+  return ['takeSnapshot', 'InstallSnapshot'].includes(inputName(step.input));
 }
 
 function endsWith(run: SituatedRun, name: string): boolean {

@@ -13,8 +13,8 @@ export type CauseName =
 
 /** The facts about a failed run that a case can ask for. diagnosis/situations.ts defines them. */
 export type Situation =
-  | 'behindSnapshot' | 'callback' | 'install' | 'installResults' | 'logsDiffer' | 'noLeader'
-  | 'notJson' | 'onlySnapshot' | 'requestInSnapshot' | 'restart' | 'restarted'
+  | 'behindSnapshot' | 'callback' | 'compaction' | 'install' | 'installResults' | 'logsDiffer'
+  | 'noLeader' | 'notJson' | 'onlySnapshot' | 'requestInSnapshot' | 'restart' | 'restarted'
   | 'snapshot' | 'take' | 'timers';
 
 /** A check that knows more than its rule may state `why`, `hint` and `functions` itself. */

@@ -294,7 +294,7 @@ lab('7c', 'service', () => {
       scene.clients.begin('C1', set('x', 'a'));
       servers.always = () => REFUSED;
       await scene.cluster.runFor(2_000);
-      expectAtMost(scene, servers, 200);
+      expectAtMost(scene, servers, {most: 200, refusals: 'a refusal that names nobody'});
     });
 
     scenario('a client does not flood servers that name each other as the leader', {
@@ -305,7 +305,7 @@ lab('7c', 'service', () => {
       servers.always = ({to}) =>
         ({ok: false, leaderHint: to === 'S1' ? 'S2' : to === 'S2' ? 'S1' : 'S3'});
       await scene.cluster.runFor(2_000);
-      expectAtMost(scene, servers, 400);
+      expectAtMost(scene, servers, {most: 400, refusals: 'a few refusals that name a leader'});
       // They have learned better: a circle never lasts.
       servers.always = () => ({ok: false, leaderHint: 'S3'});
       await servers.next({to: 'S3', withinMs: 10 * TIMEOUT_MS, because: ASKS_ON});
@@ -364,7 +364,9 @@ function expectFollowed(
   });
 }
 
-function expectAtMost({world}: Scene, servers: PlayedServers, most: number): void {
+function expectAtMost(
+  {world}: Scene, servers: PlayedServers, {most, refusals}: {most: number; refusals: string},
+): void {
   const {length} = servers.heard;
   if (length <= most) return;
   throw new LabFailure({
@@ -372,6 +374,8 @@ function expectAtMost({world}: Scene, servers: PlayedServers, most: number): voi
     claim: `Too many requests: ${length}, at most ${most} allowed for 1 operation in 2000ms.`,
     facts: [{who: 'C1', what: `has sent ${length} requests`, atMs: world.nowMs}],
     why: NO_FLOOD,
+    hint: `Does the client pause after ${refusals}? Does it clear the old timer, so that the ` +
+      'next request waits until the pause is over?',
   });
 }
 

@@ -38,7 +38,7 @@ export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>)
         'short. A server that only moves lastIncludedIndex eventually runs out of memory.',
     },
     code: [],
-    hint: 'discardThrough moves lastIncludedIndex. What still refers to the entries before it?',
+    hint: 'After discardThrough, what still refers to the entries up to lastIncludedIndex?',
     functions: ['log.discardThrough'],
     ...await explainLeak(scene, {
       name: 'log', given, work: `${entries} entries were appended and discarded`,

@@ -11,7 +11,7 @@ import {
 } from './raft-cases';
 import {
   COMMITTING, FOLLOWER, MATCHING, OLD, PROGRESS_WRITERS, RESTORED_STATE, STALLED, TERM_OBSERVERS,
-  TRAFFIC, VOTE_COUNTERS,
+  VOTE_COUNTERS,
 } from './shared';
 
 export const RAFT_RULES = {
@@ -302,7 +302,7 @@ export const RAFT_RULES = {
   },
   'no-storm-of-messages': {
     title: 'The servers flood the network with messages',
-    harm: 'progress', reports: 'limit', causes: ['traffic'], hint: TRAFFIC,
+    harm: 'progress', reports: 'limit', causes: ['traffic'],
   },
   'one-leader': {
     title: 'Two servers lead the same term',

@@ -44,8 +44,6 @@ export const SERVICE_RULES = {
   'client-does-not-flood': {
     title: 'A client floods the servers with requests',
     harm: 'progress', reports: 'limit', functions: [userOf('kv-client', 'leaderHint')],
-    hint: 'Does the client pause after a refusal that names nobody? Does it also pause when ' +
-      'servers keep pointing to each other? Does the next request wait until the pause is over?',
   },
   'client-follows-each-hint': {
     title: 'A client does not go straight to the leader that a refusal names',

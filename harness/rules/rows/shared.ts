@@ -8,7 +8,7 @@ import type {RuleCase} from '../row';
 
 export const FOLLOWER = ['replication.handleAppendEntries'];
 export const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? ' +
-  'A server starts as a follower, and only its snapshot counts as committed.';
+  'A server starts as a follower, and does not know which entries of its log are committed.';
 export const VOTE_COUNTERS = [
   'election.receiveRequestVoteResults', 'election.becomeCandidate', 'election.becomeLeader',
 ];
@@ -23,8 +23,7 @@ export const TERM_OBSERVERS = [
 export const OLD = 'What does handleInstallSnapshot do with a snapshot that ends at or before ' +
   'commitIndex?';
 export const TRAFFIC = 'Does a follower stay busy until it has answered the request with ' +
-  'entries, or rpcTimeoutMs has passed? Does exactly one timer send heartbeats, and one ask for ' +
-  'votes? Do reads that arrive together share the next round?';
+  'entries, or rpcTimeoutMs has passed?';
 export const STALLED: readonly RuleCase[] = [
   {
     situation: 'timers', form: /^candidacy/,

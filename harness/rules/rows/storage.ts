@@ -4,7 +4,7 @@
  * Read next: ../row.ts, which explains the columns.
  */
 import {userOf} from '../../world/lab-failure';
-import type {RuleRows} from '../row';
+import type {RuleRow, RuleRows} from '../row';
 import {MATCHING, OLD, STALLED} from './shared';
 
 const INSTALLING = ['compaction.handleInstallSnapshot'];
@@ -19,6 +19,11 @@ const LOG_SURVIVES = 'Does answer() save all of changes.log, in every role? Can 
 const FOLLOW = 'Compare handleInstallSnapshot with your handleAppendEntries. Does it set the ' +
   'term, the role and leaderId, and reset the timer, before it looks at the snapshot?';
 const DISCARDING = ['log.discardThrough', 'log.resetTo'];
+
+/** Lab 7a has no rewrites, so the question about them is added only in a run that compacts. */
+function askAboutRecords(hint: string, aboutRewrite: string): Pick<RuleRow, 'hint' | 'cases'> {
+  return {hint, cases: [{situation: 'compaction', hint: `${hint} ${aboutRewrite}`}]};
+}
 
 export const STORAGE_RULES = {
   'agreement-on-all-commands': {
@@ -203,20 +208,20 @@ export const STORAGE_RULES = {
   'remembers-its-term': {
     title: 'A server restarts in an earlier term',
     harm: 'data', isDamage: true, causes: ['restart'],
-    hint: 'Does answer() save every new term, even without a vote, and in a rewrite too? Does ' +
-      'restore use the newest record that has a term?',
+    ...askAboutRecords('Does answer() save every new term, even without a vote? Does restore use ' +
+      'the newest record that has a term?', 'Is the term in a rewrite too?'),
   },
   'remembers-its-vote': {
     title: 'A server loses or changes its vote in a restart',
     harm: 'data', isDamage: true, causes: ['restart'],
-    hint: 'Are the term and the vote in one record, so that a crash cannot separate them? Does a ' +
-      'rewrite keep that record? Does restore use the newest such record?',
+    ...askAboutRecords('Are the term and the vote in one record, so that a crash cannot separate ' +
+      'them? Does restore use the newest such record?', 'Does a rewrite keep that record?'),
   },
   'remembers-what-it-synced': {
     title: 'A server restarts without state that it had synced',
     harm: 'data', isDamage: true, causes: ['restart'],
-    hint: 'Did answer() append that value before the sync, and does a rewrite keep it? Does ' +
-      'restore read all records, from the oldest to the newest?',
+    ...askAboutRecords('Did answer() append that value before the sync? Does restore read all ' +
+      'records, from the oldest to the newest?', 'Does a rewrite keep the value?'),
   },
   'replaced-leader-resets-no-timer': {
     title: 'A server resets its election timer for an old leader\'s snapshot',

@@ -28,6 +28,21 @@ export const TIMING_RULES = {
   'few-messages': {
     title: 'The servers send too many messages, entries or bytes',
     harm: 'nothing', reports: 'limit', causes: ['traffic'], hint: TRAFFIC,
+    // A form begins with the unit that was counted, and goes on with what the test did.
+    cases: [
+      {form: /^requests .*reads/, hint: 'Do reads that arrive together share the next round?'},
+      {
+        form: /^requests .*(?:candidates|election)/,
+        hint: 'Does exactly one timer ask for votes again, and does it stop with the candidacy?',
+      },
+      {
+        form: /^requests .*(?:heartbeats|nothing happens)/,
+        hint: 'Does exactly one timer send heartbeats, and does leadershipEnded stop it? Does an ' +
+          'answer cause a request although the follower lacks nothing?',
+      },
+      {form: /^requests .*alone/, hint: 'To whom does a server send if it has no followers?'},
+      {form: /^requests /, hint: `${TRAFFIC} Does exactly one timer send heartbeats?`},
+    ],
   },
   'few-timers-ring': {
     title: 'A server fires more and more timers as it runs',

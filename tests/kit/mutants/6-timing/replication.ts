@@ -12,6 +12,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
     ],
     caughtBy: ['rpc-bytes'],
     says: /Too many bytes/,
+    hint: /^Does a follower stay busy [^?]*\?$/,
   },
   'R20-one-at-a-time': {
     mistake: 'Every AppendEntries carries one entry at most.',

@@ -64,7 +64,7 @@ export const CHANGE_MISTAKES: readonly DirectMistake[] = [
       'if (log.termAt(commitIndex)',
       'if (commitIndex === log.lastIncludedIndex || log.termAt(commitIndex)',
     ]],
-    says: 'the result is \'busy\'', why: 'log.termAt knows its last term',
+    says: 'the result is \'busy\'', why: 'log.termAt must give its last term',
   },
   {
     ...CONFIGURATION, test: 'direct-newcomer-may-lead',
