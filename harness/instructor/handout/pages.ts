@@ -324,6 +324,8 @@ ${writeTestCommand({words: ['warm-up'], step: 1})}
 Add one line to \`skeleton/warm-up/vote.ts\`, and test again. [The warm-up](labs/warm-up/README.md)
 has hints.
 
+In VS Code, **Ctrl+Shift+B** (⇧⌘B on a Mac) tests on every save, and **F5** debugs the last failure.
+
 ## The labs
 ${offersShortWay(choice) ? SHORT_WAY_OFFER : ''}
 \`npx flotilla\` tells you what to do next. When you need them, [HANDOUT.md](HANDOUT.md) explains

@@ -19,6 +19,8 @@ const HOST = '127.0.0.1';
 const LAPTOP = {viewport: {width: 1440, height: 810}, reducedMotion: 'reduce'} as const;
 /** The terminal's text can be read only if it is not drawn on a canvas. */
 const SETTINGS = {'terminal.integrated.gpuAcceleration': 'off'};
+/** The pinned command is a terminal of its own, which lies over the first rows. */
+const TERMINAL_ROWS = '.terminal-wrapper.active .xterm-rows:not(.terminal-sticky-scroll *) > div';
 const SCREENSHOTS = path.join(root, 'build', 'vs-code');
 
 export function findCodeServer(): string | undefined {
@@ -54,6 +56,16 @@ export class Editor {
   async read(selector: string): Promise<string> {
     const texts = await this.page.locator(selector).allInnerTexts();
     return texts.join('\n').replaceAll('\u00a0', ' ');
+  }
+
+  /** Reads the terminal as a person does. A row that another element lies over is left out. */
+  async readTerminal(): Promise<string> {
+    const rows = await this.page.locator(TERMINAL_ROWS).evaluateAll(all => all.filter(row => {
+      const {x, y, width, height} = row.getBoundingClientRect();
+      const onTop = row.ownerDocument.elementFromPoint(x + width / 4, y + height / 2);
+      return row.closest('.xterm-screen')!.contains(onTop);
+    }).map(row => row.textContent));
+    return rows.join(' ').replace(/\s+/g, ' ');
   }
 
   async sees(selector: string, expected: RegExp): Promise<string> {

@@ -57,8 +57,8 @@ function publishIn(folder: string, release: NextRelease): readonly string[] {
   }
 }
 
-function publishFormerCopy(folder: string): void {
-  const files = new Map(Object.entries(FORMER_COPY)
+function publishFormerCopy(folder: string, more: Readonly<Record<string, string>> = {}): void {
+  const files = new Map(Object.entries({...FORMER_COPY, ...more})
     .map(([file, text]) => [file, Buffer.from(text)] as const));
   publishIn(folder, {number: 1, isNew: true, changes: [], files});
 }
@@ -194,6 +194,24 @@ describe('releases of a students\' copy', () => {
     const files = new Map([...made[2]!.files, ['HANDOUT.md', Buffer.from('the kit\'s\n')]]);
     expect(() => publish({...made[2]!, number: 5, files})).to.throw(/conflict .*\(HANDOUT\.md\)/);
     expect([git(kit, 'rev-parse', 'HEAD'), read(kit, 'HANDOUT.md')]).to.eql([head, 'mine\n']);
+  });
+});
+
+describe('the editor\'s files of an earlier release', () => {
+  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-editor-'));
+  const [kit, clone] = [path.join(top, 'kit'), path.join(top, 'clone')];
+  const read = (file: string): string => fs.readFileSync(path.join(clone, file), 'utf8');
+  after(() => removeFolder(top));
+
+  it('are replaced by the next release', () => {
+    publishFormerCopy(kit, {'.vscode/tasks.json': '{}\n', '.vscode/settings.json': '{}\n'});
+    git(top, 'clone', kit, clone);
+
+    const last = readLastRelease(kit);
+    publishIn(kit, nextRelease(carriedChoice(AS_BEFORE, last), last));
+    git(clone, 'pull');
+    expect(read('.vscode/tasks.json')).to.equal(readKitFile('.vscode/tasks.json'));
+    expect(read('.vscode/settings.json')).to.include('stickyScroll.enabled": false');
   });
 });
 

@@ -18,6 +18,7 @@ import {Editor, findCodeServer} from './code-server';
 const FILE = 'skeleton/election.ts';
 const RIGHT = 'state.votesGranted = new Set([self]);';
 const WRONG = 'state.votesGranted.add(self);';
+const ALSO_WRONG = 'state.votesGranted = new Set();';
 const SOLVED = readKitFile('reference/election.ts');
 const LINE = SOLVED.split('\n').findIndex(line => line.includes(RIGHT)) + 1;
 
@@ -25,6 +26,11 @@ const TERMINAL = '.terminal-wrapper.active .xterm-rows';
 const PROBLEM_COUNTS = '#status\\.problems';
 const PLACE = '#status\\.editor\\.selection';
 const ACTIVE_TAB = '.tab.active .label-name';
+const PINNED_COMMAND = '.terminal-wrapper.active .terminal-sticky-scroll.visible';
+const MARK = '.squiggly-warning, .squiggly-error';
+/** One character is about 8 pixels wide. */
+const MARK_PIXELS_MIN = 200;
+const CLAIM = /After becomeCandidate\(.*votesGranted is .* it must be \[.*?\]\./;
 
 /** The student has done the warm-up, and has a mistake in lab 5's first step with tests. */
 function makeCopy(folder: string): void {
@@ -38,21 +44,30 @@ function makeCopy(folder: string): void {
 
 async function readPages(editor: Editor): Promise<void> {
   await editor.sees(ACTIVE_TAB, /README\.md/);
-  await editor.inPreview('h1').first().waitFor();
+  await editor.inPreview('p').filter({hasText: /Ctrl\+Shift\+B.*F5/}).waitFor();
   await editor.photograph('1-readme');
   await editor.pick('labs/5-election/README.md', 'README.md');
   await editor.inPreview('details').first().waitFor();
   expect(await editor.inPreview('details[open]').count()).to.equal(0);
 }
 
+/** Checks that the student can read what is wrong, and where to look. */
+async function expectReadableFailure(editor: Editor, finding = CLAIM): Promise<void> {
+  const screen = await editor.readTerminal();
+  expect(screen).to.match(finding);
+  expect(screen).to.match(/becomeCandidate \(skeleton/);
+  expect(await editor.page.locator(PINNED_COMMAND).count(), 'pinned commands').to.equal(0);
+}
+
 async function failStep(editor: Editor): Promise<void> {
   await editor.goToLine(FILE, LINE);
   await editor.page.keyboard.press('Control+Shift+B');
-  const screen = await editor.sees(TERMINAL, /Waiting for a save/);
+  await editor.sees(TERMINAL, /Waiting for a save/);
   await editor.sees(PROBLEM_COUNTS, /1/);
-  await editor.page.locator('.squiggly-warning, .squiggly-error').first().waitFor();
+  const mark = await editor.page.locator(MARK).first().boundingBox();
   await editor.photograph('2-failing-step');
-  expect(screen).to.match(/votesGranted is/).and.match(/becomeCandidate \(skeleton/);
+  expect(mark?.width, 'the width of the mark').to.be.above(MARK_PIXELS_MIN);
+  await expectReadableFailure(editor);
   await editor.page.locator(PROBLEM_COUNTS).click();
   await editor.sees('.markers-panel .monaco-list-row', /election\.ts[^]*votesGranted is/);
   await editor.photograph('3-problems');
@@ -72,19 +87,36 @@ async function debugFailure(editor: Editor): Promise<void> {
     await editor.sees(PLACE, new RegExp(`^(?!${before}$)Ln`));
     expect(await editor.read(ACTIVE_TAB)).to.equal('election.ts');
   }
-  await page.locator('.debug-toolbar .codicon-debug-stop').first().click();
+  await editor.pick('>Remove All Breakpoints', 'Remove All Breakpoints');
+  await page.locator('.debug-toolbar .codicon-debug-continue').click();
   await page.locator('.debug-toolbar').waitFor({state: 'hidden'});
+  await editor.photograph('5-debugged');
+  // A replay prints the long report, whose claim has scrolled away.
+  await expectReadableFailure(editor, /votesGranted is \['S1', 'S2'\]/);
 }
 
-async function fixMistake(editor: Editor): Promise<void> {
+async function saveLine(editor: Editor, code: string): Promise<void> {
   const {keyboard} = editor.page;
   await editor.goToLine(FILE, LINE);
   await keyboard.press('Home');
   await keyboard.press('Shift+End');
-  await keyboard.insertText(RIGHT);
+  await keyboard.insertText(code);
   await keyboard.press('Control+s');
+}
+
+/** The debugger has left a second terminal, and the list of both makes the task's narrower. */
+async function failAgain(editor: Editor): Promise<void> {
+  await editor.page.locator('.tabs-list .monaco-list-row', {hasText: 'Test my'}).click();
+  await saveLine(editor, ALSO_WRONG);
+  await editor.sees(TERMINAL, /is\s+\[\][^]*Waiting for a save/);
+  await editor.photograph('6-failing-after-debugging');
+  await expectReadableFailure(editor);
+}
+
+async function fixMistake(editor: Editor): Promise<void> {
+  await saveLine(editor, RIGHT);
   await editor.sees(PROBLEM_COUNTS, /^\s*0\s+0\s*$/);
-  await editor.photograph('5-fixed');
+  await editor.photograph('7-fixed');
 }
 
 describe('a students\' copy in VS Code', () => {
@@ -102,6 +134,7 @@ describe('a students\' copy in VS Code', () => {
         await readPages(editor);
         await failStep(editor);
         await debugFailure(editor);
+        await failAgain(editor);
         await fixMistake(editor);
       } finally {
         await editor.close();
