@@ -24,6 +24,7 @@ type Server = SituatedRun['servers'][number];
 export const SITUATIONS: Readonly<Record<Situation, (run: SituatedRun) => boolean>> = {
   timers: hasTimers,
   restart: run => hasOwnRecords(run) && endsWith(run, 'boot'),
+  restartAfterCompaction: run => SITUATIONS.restart(run) && hasCompaction(run),
   restarted: run =>
     hasOwnRecords(run) && involvedServers(run).some(({id}) => hasRestarted(id, run)),
   compaction: hasCompaction,

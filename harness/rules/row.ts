@@ -14,8 +14,8 @@ export type CauseName =
 /** The facts about a failed run that a case can ask for. diagnosis/situations.ts defines them. */
 export type Situation =
   | 'behindSnapshot' | 'callback' | 'compaction' | 'install' | 'installResults' | 'logsDiffer'
-  | 'noLeader' | 'notJson' | 'onlySnapshot' | 'requestInSnapshot' | 'restart' | 'restarted'
-  | 'snapshot' | 'take' | 'timers';
+  | 'noLeader' | 'notJson' | 'onlySnapshot' | 'requestInSnapshot' | 'restart'
+  | 'restartAfterCompaction' | 'restarted' | 'snapshot' | 'take' | 'timers';
 
 /** A check that knows more than its rule may state `why`, `hint` and `functions` itself. */
 export interface Advice extends Pick<FailureParts, 'why' | 'hint'> {

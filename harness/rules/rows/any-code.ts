@@ -6,6 +6,9 @@
 import {userOf} from '../../world/lab-failure';
 import type {RuleRows} from '../row';
 
+const RESTORING = 'Does restore handle an empty disk, and every kind of record that answer() ' +
+  'writes? Do both agree on what each field means?';
+
 export const CODE_RULES = {
   'assertions-hold': {
     title: 'The code fails an assertion of a test',
@@ -163,11 +166,14 @@ export const CODE_RULES = {
       },
       {lab: 12, functions: [], hint: ''},
       {
+        situation: 'restartAfterCompaction',
+        hint: `${RESTORING} After a snapshot, does restore call log.resetTo before it adds ` +
+          'entries?',
+      },
+      {
         situation: 'restart',
         functions: ['persistence.restore', 'persistence.answer'],
-        hint: 'Does restore handle an empty disk, and every kind of record that answer() writes? ' +
-          'Do both agree on what each field means? After a snapshot, does restore call ' +
-          'log.resetTo before it adds entries?',
+        hint: RESTORING,
       },
       {
         // A timer calls its function with null as `this`.
