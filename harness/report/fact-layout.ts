@@ -79,6 +79,6 @@ function beforeLines(fact: Fact, layOut: (fact: Fact) => string[], linesMax: num
 }
 
 /** Facts in the order of time lead up to the failure, so the last ones matter most. */
-function isChronicle(facts: readonly Fact[]): boolean {
+export function isChronicle(facts: readonly Fact[]): boolean {
   return facts.every(({atMs}, n) => atMs !== undefined && atMs >= (facts[n - 1]?.atMs ?? 0));
 }

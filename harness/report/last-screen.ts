@@ -61,7 +61,8 @@ export function layOutLastScreen(
   const {typeErrorsAbove, rowsMax, sum, shortRoom} = layout;
   const told = chooseToldRun(explained, options);
   const {result} = told;
-  const look = {...told.look, ...shortRoom && {width: textWidthIn(shortRoom)}};
+  const shortLook = shortRoom && {...told.look, width: textWidthIn(shortRoom)};
+  const look = shortLook ?? told.look;
   const writer = new FailureWriter(result, result.shown.failure!, look);
   const titleText = tidy(`${result.section}  ${result.title}:`, options);
   const title = indent(wrap(titleText, look.width ?? WIDTH - 2));
@@ -78,7 +79,6 @@ export function layOutLastScreen(
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
     next: explained.isSearching === true ? [indent(replay)] : nextForms(explained, look),
   };
-  const shortLook = shortRoom && {...look, width: textWidthIn(shortRoom)};
   const sections = shortLook ? shortSections(usual, {explained, result, writer}, shortLook) : usual;
   const shown = shortLook ? fillShortScreen(sections, sum, shortLook, shortRoom)
     : growWithLoss(usual, rowsMax, ownLossLines(explained, look));

@@ -19,7 +19,7 @@ export function explainForMocha(
   result: ScenarioResult, options: Pick<FailureOptions, 'plain' | 'tracePath'>, subject: Subject,
 ): readonly string[] {
   const todo = result.shown.notWritten;
-  if (todo !== undefined) return [unwrittenLine(todo), `Read    ${pageFor(todo, result)}`];
+  if (todo !== undefined) return [notWrittenYet(todo), `Read    ${pageFor(todo, result)}`];
   const quote = quoteOwnCode(result.shown, subject);
   const lines = renderFailure(result, {...options, quote, colour: false});
   // The error's own stack has the frames, so only the heading of the quote stays.
@@ -36,10 +36,6 @@ export function writePrints(
 ): void {
   const lines = printLines(results, {...options, colour: false});
   if (lines.length > 0) process.stderr.write(`\n${lines.join('\n')}\n`);
-}
-
-function unwrittenLine(todo: NotWrittenYet): string {
-  return notWrittenYet(todo);
 }
 
 /** The function may belong to an earlier lab than the test. */
