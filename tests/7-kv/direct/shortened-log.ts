@@ -90,10 +90,13 @@ export const tests = [
     step: 2, name: 'direct-log-last-index', calls: 'log.lastIndex',
     alsoCalls: ['log.discardThrough'],
     title: 'lastIndex also counts the entries in the snapshot',
-    why: {lastIndex: 'Indexes stay the same after a snapshot, but your array gets shorter.'},
+    why: {
+      result: 'Indexes stay the same after a snapshot. So discardThrough must remove the entries ' +
+        'that it covers, and lastIndex must still count them.',
+    },
   }, [{terms: '6 6', lastIndex: 6}, {terms: '', lastIndex: 4}], (run, {terms, lastIndex}) => {
     const log = logAfterSnapshot(run, terms);
-    run.expect('lastIndex', run.act('lastIndex', () => log.lastIndex, 'lastIndex'), lastIndex);
+    run.expect('result', run.act('reading lastIndex', () => log.lastIndex, 'lastIndex'), lastIndex);
   }),
 
   directTest({
@@ -112,10 +115,10 @@ export const tests = [
     step: 2, name: 'direct-log-last-term', calls: 'log.lastTerm',
     alsoCalls: ['log.discardThrough'],
     title: 'lastTerm is the snapshot\'s last term if no entry follows the snapshot',
-    why: {lastTerm: 'Elections compare the terms of the last entries, even those in a snapshot.'},
+    why: {result: 'Elections compare the terms of the last entries, even those in a snapshot.'},
   }, run => {
     const log = logAfterSnapshot(run, '');
-    run.expect('lastTerm', run.act('lastTerm', () => log.lastTerm, 'lastTerm'), 3);
+    run.expect('result', run.act('reading lastTerm', () => log.lastTerm, 'lastTerm'), 3);
   }),
 
   directTest({
