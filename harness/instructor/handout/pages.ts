@@ -325,6 +325,7 @@ Add one line to \`skeleton/warm-up/vote.ts\`, and test again. [The warm-up](labs
 has hints.
 
 In VS Code, **Ctrl+Shift+B** (⇧⌘B on a Mac) tests on every save, and **F5** debugs the last failure.
+At a terminal, \`${writeTestCommand({options: ['--watch']})}\` tests on every save too.
 
 ## The labs
 ${offersShortWay(choice) ? SHORT_WAY_OFFER : ''}
