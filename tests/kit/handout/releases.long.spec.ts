@@ -198,20 +198,37 @@ describe('releases of a students\' copy', () => {
 });
 
 describe('the editor\'s files of an earlier release', () => {
+  const [tasks, settings] = ['.vscode/tasks.json', '.vscode/settings.json'];
+  const newSetting = 'stickyScroll.enabled": false';
+  const ownSetting = '"editor.fontSize": 20';
   const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-editor-'));
-  const [kit, clone] = [path.join(top, 'kit'), path.join(top, 'clone')];
-  const read = (file: string): string => fs.readFileSync(path.join(clone, file), 'utf8');
-  after(() => removeFolder(top));
-
-  it('are replaced by the next release', () => {
-    publishFormerCopy(kit, {'.vscode/tasks.json': '{}\n', '.vscode/settings.json': '{}\n'});
-    git(top, 'clone', kit, clone);
-
+  const read = (folder: string, file: string): string =>
+    fs.readFileSync(path.join(folder, file), 'utf8');
+  const release = (kit: string): void => {
     const last = readLastRelease(kit);
     publishIn(kit, nextRelease(carriedChoice(AS_BEFORE, last), last));
+  };
+  after(() => removeFolder(top));
+
+  it('are replaced by the next release if nobody has edited them', () => {
+    const [kit, clone] = [path.join(top, 'kit'), path.join(top, 'clone')];
+    publishFormerCopy(kit, {[tasks]: '{}\n', [settings]: '{}\n'});
+    git(top, 'clone', kit, clone);
+
+    release(kit);
     git(clone, 'pull');
-    expect(read('.vscode/tasks.json')).to.equal(readKitFile('.vscode/tasks.json'));
-    expect(read('.vscode/settings.json')).to.include('stickyScroll.enabled": false');
+    expect(read(clone, tasks)).to.equal(readKitFile(tasks));
+    expect(read(clone, settings)).to.include(newSetting);
+  });
+
+  it('stop the next release if an edit conflicts with it', () => {
+    const kit = path.join(top, 'edited');
+    publishFormerCopy(kit, {[settings]: '{}\n'});
+    fs.writeFileSync(path.join(kit, settings), `{${ownSetting}}\n`);
+    git(kit, 'commit', '--all', '--message', 'Use a larger font');
+
+    expect(() => release(kit)).to.throw(`conflict with this release (${settings})`);
+    expect(read(kit, settings)).to.include(ownSetting);
   });
 });
 
