@@ -117,12 +117,19 @@ export class LabStates {
   brokenBefore(lab: Lab): readonly BrokenLabFound[] {
     const brokenEarlier = labsUsedBy(lab)
       .filter(used => !this.compiledLabs.covers(used))
-      .flatMap(used => listBroken(used, this.newestFindings(used)));
-    const brokenParts = listBroken(lab, this.newestFindings(lab))
-      .filter(({part}) => part !== undefined);
-    return [...brokenEarlier, ...brokenParts].map(broken => {
+      .flatMap(used => this.listBrokenOrMissing(used));
+    const brokenParts = this.listBrokenOrMissing(lab).filter(({part}) => part !== undefined);
+    return [...brokenEarlier, ...brokenParts];
+  }
+
+  /** A missing file explains a failure to load. A broken rule is a mistake in another file. */
+  private listBrokenOrMissing(lab: Lab): readonly BrokenLabFound[] {
+    const findings = this.newestFindings(lab);
+    const ruleBreakers = listBroken(lab, findings.filter(({told}) => told.cause === 'rule'));
+    return listBroken(lab, findings).map(broken => {
       const missingFiles = broken.files.filter(file => this.compiledLabs.isMissing(file));
-      return missingFiles.length === 0 ? broken : {...broken, missingFiles};
+      if (missingFiles.length === 0) return broken;
+      return ruleBreakers.find(({part}) => part === broken.part) ?? {...broken, missingFiles};
     });
   }
 

@@ -66,6 +66,15 @@ describe('the feedback on lab 4', () => {
       .to.include('do not include log.ts').and.not.include('still broken');
   });
 
+  it('calls lab 2 broken if network.ts breaks a rule, although framing.ts is missing', async () => {
+    const losesAll: Edit = ['network.ts', '() => this.deliver(packet)', '() => {}'];
+    const folder = solutionWith(COUNTS_ANY_TERM, losesAll);
+    fs.rmSync(path.join(folder, 'framing.ts'));
+    const grade = await grader.grade(folder, {...OPTIONS, only: [...OPTIONS.only, 'in-order']});
+    expect(studentPage(grade, 'kit').match(/Lab 2 is still broken|do not include \S+/g))
+      .to.deep.equal(['Lab 2 is still broken']);
+  });
+
   it('records the run in which an entry can be lost, although a harmless one fails first', () => {
     const failures = plain.labs[0]!.scenarios.filter(({verdict}) => verdict === 'failed');
     expect(failures.map(({name, recording}) => [name, recording !== undefined]))
