@@ -59,7 +59,7 @@ export function shortSections(usual: Sections, told: ToldProblem, look: ShortLoo
   const why = indent(writer.label('Why', parts.why?.text ?? ''));
   // The count of steps would make the link wrap.
   const link = indent(writer.picture().map(line => line.replace(/ \(\d+ steps?\)$/, '')));
-  const which = losesData(problems[0]!) ? 'This' : 'Another';
+  const which = losesData(problems[0]!) ? 'This bug' : 'A bug here';
   return {
     ...usual,
     heading: [...titleForms(result.title, look), usual.heading.at(-1)!],
@@ -71,7 +71,7 @@ export function shortSections(usual: Sections, told: ToldProblem, look: ShortLoo
     advice: sentenceForms(usual.advice.at(-1)!, look),
     picture: [[], parts.isDirect === true ? [] : link, link],
     suspects: suspectForms(told, look),
-    loss: [problems.some(losesData) ? [`${which} bug can lose data.`] : []],
+    loss: [problems.some(losesData) ? [`${which} can lose data.`] : []],
   };
 }
 

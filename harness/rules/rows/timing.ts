@@ -37,8 +37,8 @@ export const TIMING_RULES = {
       },
       {
         form: /^requests .*(?:heartbeats|nothing happens)/,
-        hint: 'Does exactly one timer send heartbeats, and does leadershipEnded stop it? Does an ' +
-          'answer cause a request although the follower lacks nothing?',
+        hint: 'Does exactly one timer send heartbeats, however often a server has led? Does ' +
+          'an answer cause a request although the follower lacks nothing?',
       },
       {form: /^requests .*alone/, hint: 'To whom does a server send if it has no followers?'},
       {form: /^requests /, hint: `${TRAFFIC} Does exactly one timer send heartbeats?`},

@@ -13,7 +13,7 @@ import {newFollowerIn} from '../../../harness/guests/direct/sample-servers';
 import {expectFields} from '../../../harness/guests/direct/server-case';
 import {logEntries} from '../../../harness/guests/testing/drawn-log';
 import {ALLOWED, beginRead, expectSoon} from '../../6-timing/direct/read-promises';
-import {INTERVAL_MS, startLeader} from '../../6-timing/direct/running';
+import {INTERVAL_MS, noteSetting, startLeader} from '../../6-timing/direct/running';
 import {FROM_LEADER, FROM_REPLACED_LEADER} from './term-reasons';
 
 const HANDLES = 'replication.handleAppendEntries';
@@ -299,6 +299,7 @@ export const tests = [
     await run.setUp('a leader that has applied its whole log', async () => {
       await expectSoon(run, [beginRead(run, leader)], {status: ALLOWED});
       leader.append('x');
+      noteSetting(run, 'heartbeatIntervalMs');
       await run.wait(3 * INTERVAL_MS);
       run.expect('lastApplied', state.lastApplied, state.log.lastIndex);
     });

@@ -152,7 +152,7 @@ describe('the last screen of a short terminal', () => {
     const result = withDecidingStep(safetyStory());
     for (const terminal of TERMINALS) {
       const visible = findVisibleText({result}, terminal);
-      expect(visible.match(/bug can lose data/g), visible).to.have.length(1);
+      expect(visible.match(/can lose data/g), visible).to.have.length(1);
     }
   });
 
