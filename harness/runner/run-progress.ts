@@ -151,6 +151,7 @@ export class RunProgress {
     if (isReference(subject)) {
       // The reference is no student's work, so its report ignores earlier runs.
       store.records.clear();
+      store.unsavedUnits.clear();
       for (const [unit, record] of this.newRecords(finished)) store.records.set(unit, record);
     }
     const standings = store.standings();
