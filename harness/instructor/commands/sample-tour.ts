@@ -2,10 +2,11 @@
  * The words of `npm start`: it grades the sample class for somebody who has never seen the kit.
  *
  * Promises: all points and findings come from the grades. Only each planted mistake is described
- * in advance, beside its edit. No line is longer than 100 columns.
+ * in advance, beside its edit, and a label says which is which. No line is longer than 100 columns.
  * Read next: grade.ts; grader/make-samples.ts.
  */
 import {manualPage} from '../../cli/manual-page';
+import {addPoints, roundPoints} from '../../scenario/points';
 import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
@@ -15,6 +16,7 @@ import {troubleOf} from './grade-progress';
 import type {ProgressWords} from './grade-progress';
 
 const WIDTH = 100;
+const LABEL_WIDTH = 'Planted: '.length;
 /** This matches 'log.ts:101' in 'appendEntries (skeleton/log.ts:101)'. */
 const PLACE = /[\w.-]+\.ts:\d+/;
 
@@ -40,12 +42,15 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
     [['student', 'points'], ...grades.map(grade => [grade.submission, pointsInWords(grade)])],
     ['left', 'right']);
   const indent = heads[0]!.length + 2;
-  const textsByRow = [['mistake, and what the grader found'], ...grades.map(findingsInWords)];
-  const rows = textsByRow.flatMap((texts, row) => texts.flatMap(text => wrap(text, WIDTH - indent))
-    .map((line, n) => (n === 0 ? heads[row]! : '').padEnd(indent) + line));
+  const linesByRow = grades.map(grade => [
+    ...labelLines('Planted:', plantedMistake(grade.submission), WIDTH - indent),
+    ...labelLines('Found:', findingsInWords(grade), WIDTH - indent),
+  ]);
+  const rows = [['what we planted, and what the grader found'], ...linesByRow]
+    .flatMap((lines, row) => hangLines(heads[row]!, lines, indent));
   const hasCap = grades.some(({labs}) => labs.some(({capped}) => capped !== undefined));
   const share = Math.round(100 * NEW_COURSE_CAP);
-  const cap = `As in a new course, a lab that can lose data earns at most ${share} % of its worth.`;
+  const cap = `As in a new course, a lab that can lose data is capped at ${share} % of its worth.`;
   return hasCap ? [...rows, '', cap] : rows;
 }
 
@@ -70,6 +75,15 @@ export function tourEnding(page: string, gradesLine: string): readonly string[] 
   ];
 }
 
+function labelLines(label: string, texts: readonly string[], width: number): readonly string[] {
+  return hangLines(label, texts.flatMap(text => wrap(text, width - LABEL_WIDTH)), LABEL_WIDTH);
+}
+
+/** Indents the lines, and writes `head` before the first one. */
+function hangLines(head: string, lines: readonly string[], indent: number): readonly string[] {
+  return lines.map((line, n) => (n === 0 ? head : '').padEnd(indent) + line);
+}
+
 function pointsInWords({total, pointsMost}: Grade): string {
   return `${total} of ${pointsMost}`;
 }
@@ -81,9 +95,8 @@ function findingsInWords(grade: Grade): readonly string[] {
   const written = grade.labs.filter(lab => !unwritten.includes(lab));
   const isPerfect = grade.total === grade.pointsMost;
   return [
-    ...plantedMistake(grade.submission),
     ...isPerfect ? [`${labRange(written)}: every test passes.`] : [],
-    ...written.flatMap(labInWords),
+    ...written.flatMap(lab => [...labInWords(lab), ...capInWords(lab)]),
     ...unwritten.length === 0 ? [] : [`${labRange(unwritten)}: not written yet.`],
   ];
 }
@@ -91,7 +104,7 @@ function findingsInWords(grade: Grade): readonly string[] {
 function labInWords(lab: LabGrade): readonly string[] {
   const {points, pointsMost, counted, safetyBroken, fixFirst, scenarios} = lab;
   const score = `Lab ${lab.lab}: ${points} of ${pointsMost}`;
-  if (counted === 'stand-ins') return [`${score}, because a mistake costs only its own lab.`];
+  if (counted === 'stand-ins') return [`${score}. A mistake costs only its own lab.`];
   if (points === pointsMost) return [];
   if (!hasFailures(lab)) return [`${score}, because a part is not written yet.`];
   const reason = scenarios.find(({verdict}) => verdict === 'failed')?.reason;
@@ -100,6 +113,12 @@ function labInWords(lab: LabGrade): readonly string[] {
   const isPartial = scenarios.some(({verdict}) => verdict === 'not written');
   const sentence = `${score}${harm}${isPartial ? ', and a part is not written' : ''}.`;
   return [place === undefined ? sentence : `${sentence} See ${place}.`];
+}
+
+function capInWords({capped, stepGains = []}: LabGrade): readonly string[] {
+  if (capped === undefined) return [];
+  const ofTests = roundPoints(capped.points - roundPoints(addPoints(stepGains)));
+  return [`Before the cap, the tests alone gave ${ofTests}.`];
 }
 
 function hasFailures({scenarios}: LabGrade): boolean {

@@ -127,7 +127,7 @@ const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'kim-commits-one-by-one', from: 'reference', unwritten: beyondLab(4),
-    mistake: 'As with Hugo, but in a loop that accepts old entries.',
+    mistake: 'As with Hugo, but a loop accepts the old entries.',
     edits: [{
       file: 'commit.ts',
       find: 'if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {\n' +

@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {tourTable} from '../../../harness/instructor/commands/sample-tour';
 import {makeSamples} from '../../../harness/instructor/grader/make-samples';
 import {lastPolicyIn} from '../../../harness/instructor/journal/last-policy';
 import type {Grade} from '../../../harness/instructor/points/grade';
@@ -10,6 +11,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
+import {madeGrade, madeLab} from './run/made-grades';
 import {shortGrading} from './run/short-grading';
 
 const SCENARIOS = ['append', 'check-6', 'receiver-1', 'json', 'own-term-3'];
@@ -49,17 +51,24 @@ describe('npm start', () => {
     expect(names.size).to.equal(11);
     for (const name of names) {
       const {total, pointsMost} = JSON.parse(read(`results/${name}.json`)) as Grade;
-      expect(started.out).to.match(new RegExp(`^${name} +${total} of ${pointsMost}  \\w`, 'm'));
+      const row = `^${name} +${total} of ${pointsMost}  (Planted|Found):`;
+      expect(started.out).to.match(new RegExp(row, 'm'));
     }
   });
 
   it('describes a mistake, and adds what the grader found', () => {
     const cleo = started.out.slice(
       started.out.indexOf('\ncleo-drops-zeros'), started.out.indexOf('\ndara-endless-loop'));
-    expect(cleo).to.include('Followers drop commands');
-    expect(cleo).to.match(/Lab 3: [\d.]+ of 15, can lose data\./);
+    expect(cleo).to.include('Planted: Followers drop commands');
+    expect(cleo).to.match(/Found: .*Lab 3: [\d.]+ of 15, can lose data\./s);
     expect(started.out).to.match(/^ +Lab 3: 0 of 15\. See terms\.ts:\d+\.$/m);
-    expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Labs 1 to 4: not written yet\.$/m);
+    expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Found: +Labs 1 to 4: not written/m);
+  });
+
+  it('tells the points before the cap, if the cap took some', () => {
+    const grade = madeGrade('zoe', {labs: [{...madeLab(3, 7), capped: {points: 9.5, atMost: 7}}]});
+    expect(tourTable([grade]).join('\n')).to.include('Before the cap, the tests alone gave 9.5.');
+    expect(tourTable([madeGrade('zoe')]).join('\n')).to.not.include('cap');
   });
 
   it('grades with the cap of a new course, which no real class inherits', () => {
