@@ -10,7 +10,7 @@ import {groupIntoProblems} from '../../report/problems';
 import type {Problem} from '../../report/problems';
 import {RULE_TABLE} from '../../rules/table';
 import {UNREADABLE} from '../../scenario/fault-watch';
-import {scorePart} from '../../scenario/points';
+import {addPoints, scorePart} from '../../scenario/points';
 import {groupedBy} from '../../system/grouped-by';
 import {roundPoints} from '../points/grade';
 import type {Cause, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
@@ -123,15 +123,21 @@ function mistakesMadeIn(grade: Grade, lab: LabGrade): readonly MadeMistake[] {
   if (mistakes.length === 0) return [];
   const allFailures = mistakes.map(({failures}) => failures);
   const fixed = new Set<ScenarioGrade>();
-  let uncapped = scoreWithoutCap(lab, fixed);
-  let ofCap = (lab.capped?.atMost ?? 0) - (lab.capped?.points ?? 0);
-  return mistakes.map((mistake, position) => {
+  // A cap's stored figures are rounded per part, so they only say how to divide the exact loss.
+  const shares = allFailures.map(failures => ({points: shareOfCap(lab, failures, allFailures)}));
+  const lostToCap = scoreWithoutCap(lab, fixed) - lab.points;
+  const scoreAfter = (fixedCount: number): number => {
+    const open = addPoints(shares.slice(fixedCount));
+    const stillLost = open === 0 ? 0 : lostToCap * open / addPoints(shares);
     // A student's points are rounded, so exact costs would not add up to the class's loss.
-    const pointsBefore = roundPoints(uncapped + ofCap);
+    return roundPoints(scoreWithoutCap(lab, fixed) - stillLost);
+  };
+  let score = scoreAfter(0);
+  return mistakes.map((mistake, position) => {
+    const scoreBefore = score;
     for (const test of mistake.failures) fixed.add(test);
-    uncapped = scoreWithoutCap(lab, fixed);
-    ofCap += shareOfCap(lab, mistake.failures, allFailures);
-    const cost = roundPoints(roundPoints(uncapped + ofCap) - pointsBefore);
+    score = scoreAfter(position + 1);
+    const cost = roundPoints(score - scoreBefore);
     return {...mistake, grade, lab, cost, isFirst: position === 0};
   });
 }

@@ -221,4 +221,18 @@ describe('any lab 7 with step points, the cap and stand-ins', () => {
       expect(sumOf(rankClassMistakes([grade], 3), 'cost')).to.be.closeTo(gain, 1e-6);
     }), {seed: 1});
   });
+
+  it('has such costs to the cent, though each part has a cap of its own', () => {
+    const lab7 = (parts: readonly Results[], points: number): Grade => gradeOf(foundLab(7, points, {
+      pointsMost: points, weights: {public: 24, hidden: 6}, isByPart: true,
+      scenarios: parts.flatMap((own, n) => listTests(own, 'abc'[n])),
+    }));
+    const slips = fc.dictionary(
+      fc.constantFrom('a1', 'b1', 'c1', 'h1'), fc.constantFrom(FAILED, UNSAFE));
+    fc.assert(fc.property(fc.tuple(slips, slips, slips), worth, (parts, points) => {
+      const grade = lab7(parts, points);
+      const costs = sumOf(rankClassMistakes([grade], 7), 'cost');
+      expect(costs).to.be.closeTo(points - grade.total, 1e-6);
+    }), {seed: 1, numRuns: 40});
+  });
 });
