@@ -20,6 +20,9 @@ import type {BoxState, Cursor, DrawnEntry, Timeline} from './timeline';
 const HEADER_HEIGHT = 20;
 const ROW_HEIGHT_MAX = 62;
 const CELL_WIDTH = {min: 27, max: 104};
+const TALL_CELL_HEIGHT = 25;
+const BADGE = {r: 7, inset: 3, drop: 2, size: 11};
+const SMALL_BADGE = {r: 5, inset: 0, drop: -1, size: 9};
 const FIELD_SIZE = 11;
 const NOTES_WIDTH = 225;
 const NARROW_WIDTH = 560;
@@ -257,7 +260,7 @@ function drawCells(row: GridRow, layout: Layout): Content {
     }, tooltip(words.filter(Boolean).join(', ')), element('rect', {...place, rx: 6}),
     drawEntryText(entry, place),
     news === '' && !isBlamed(entry) ? '' : drawBadge(isBlamed(entry) ? '!' : news === 'new' ? '+'
-      : news === 'replaced' ? '↺' : '✓', {x: place.x + place.width - 3, y: 2}));
+      : news === 'replaced' ? '↺' : '✓', place));
   });
 }
 
@@ -278,7 +281,7 @@ function drawEntryText(entry: DrawnEntry, place: Point & Size): Content {
   const {x, width, height} = place;
   // Servers that are seen from outside do not tell the terms of their entries.
   const [term, words] = [entry.term === 0 ? '' : entry.term, entryWords(entry)];
-  const isTall = height >= 25;
+  const isTall = height >= TALL_CELL_HEIGHT;
   const termWidth = isTall ? 0 : textWidth(String(term), 11) + 8;
   const room = width - termWidth - 2;
   if (words === '' || room < textWidth(words.slice(0, 12), 9.2)) {
@@ -299,9 +302,13 @@ function drawEntryText(entry: DrawnEntry, place: Point & Size): Content {
   ];
 }
 
-function drawBadge(sign: string, {x, y}: Point): Markup {
-  return element('g', {class: 'badge'}, element('circle', {cx: x, cy: y, r: 7}),
-    textLine(sign, {x, y, size: 11, look: 'middle'}));
+/** Marks a cell's top right corner. A low cell has text there, so its badge is smaller. */
+export function drawBadge(sign: string, cell: Point & Size): Markup {
+  const {r, inset, drop, size} = cell.height < TALL_CELL_HEIGHT ? SMALL_BADGE : BADGE;
+  const x = cell.x + cell.width - inset;
+  const y = cell.y + drop;
+  return element('g', {class: 'badge'}, element('circle', {cx: x, cy: y, r}),
+    textLine(sign, {x, y, size, look: 'middle'}));
 }
 
 function drawSnapshot({state: {snapshotIndex}}: GridRow, layout: Layout): Content {

@@ -146,11 +146,13 @@ function drawSeat(
   const inside = isBeside || radius < 17 ? '' : look === 'down' ? 'down'
     : term === undefined ? '' : `term ${term}`;
   const nameSize = isBeside ? 11 : clamp(radius * 0.56, 11, 22);
+  // A leader's thick rim would cover the term in a small circle, so it grows outwards.
+  const outset = look === 'leading' && inside !== '' && radius < 22 ? 2.5 : 0;
   const shape = isBeside
     ? element('rect', {
       x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius, rx: 6, class: 'body',
     })
-    : element('circle', {cx: x, cy: y, r: radius, class: 'body'});
+    : element('circle', {cx: x, cy: y, r: radius + outset, class: 'body'});
   return element('g', {
     id: `ring-${box.name}`, 'data-server': box.name, ...isTouchable && AS_BUTTON,
     class: classNames('seat', look, seatColour(state),

@@ -6,7 +6,7 @@
  */
 import type {Content, Markup} from '../report/markup';
 import {stateAt, stateBefore} from './frame';
-import {drawClaim} from './grid';
+import {drawBadge, drawClaim} from './grid';
 import {
   clamp, classNames, element, textBlock, textLine, textWidth, tooltip, viewSvg,
 } from './shapes';
@@ -69,6 +69,5 @@ function drawField(
     size: clamp(Math.min(height * 0.42, (width - nameWidth) / textWidth(value, 1.1)), 10.5, 17),
     width: width - nameWidth - 4, height: isTall ? height - 14 : height, look: 'middle',
   }),
-  isNew ? element('g', {class: 'badge'}, element('circle', {cx: x + width - 3, cy: y + 2, r: 7}),
-    textLine('↺', {x: x + width - 3, y: y + 2, size: 11, look: 'middle'})) : '');
+  isNew ? drawBadge('↺', place) : '');
 }
