@@ -29,7 +29,7 @@ export function advanceCommitIndex(server: RaftServer): void {
   const replicated = servers.map(id =>
     id === self ? state.log.lastIndex : state.matchIndex[id] ?? 0);
   replicated.sort((a, b) => b - a);
-  // Place 0 is on one server at least, place 1 on two, and so on: this one is on a majority.
+  // Sorted from high to low, the middle index is stored on a majority.
   const index = replicated[Math.floor(servers.length / 2)] ?? 0;
   if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {
     state.commitIndex = index;
