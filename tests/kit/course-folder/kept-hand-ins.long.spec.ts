@@ -84,7 +84,7 @@ describe('the hand-ins of a course', () => {
       trial.read(`results/report/${name}.html`).replace(/(?:<[^>]*>|\s)+/g, ' ');
     expect(pageOf('index')).to.include('The median is 9 of 10.');
     expect(pageOf('all'))
-      .to.match(/Lab 1 · [^·]* median 9 of 10, average 5.8, of 5 [^·]* 2 with all/);
+      .to.match(/Lab 1 · [^·]* median 9 of 10, average 5.8 [^·]* 2 all 5 scores/);
   });
 
   it('keep a resubmission when the class is graded again, and the run says so', async () => {

@@ -60,8 +60,9 @@ function expectCounts(trial: TrialCourse, term: readonly Download[], printed: st
   const counts = expectedCounts(term, lab);
   const words = counts.map(([state, count]) => `${count} ${state}`).join(', ');
   expect(printed).to.include(`Lab ${lab}: ${words}.`);
-  expect(textOf(trial.read('results/report/index.html')))
-    .to.include('of 5 students passed').and.include(`Students: ${words}.`);
+  const page = textOf(trial.read('results/report/index.html'));
+  expect(page).to.include('of 5 students passed');
+  expect(page.includes(`Students: ${words}.`), words).to.equal(words !== '5 graded');
   const [titles, ...rows] = statusLines(trial.open()).slice(2).map(line => line.split(/ {2,}/));
   for (const [state, count] of counts) {
     expect(rows[lab - 1]![titles!.indexOf(state)], state).to.equal(String(count));

@@ -75,7 +75,7 @@ describe('the status of a course', () => {
     trial.reports = ['html'];
     await grade('1', 'lab1');
     expect(textOf(trial.read('results/report/all.html')))
-      .to.include('average 6.4, of 5 scores').and.include('1 missed, as 0');
+      .to.include('average 6.4').and.include('5 scores · 1 missed, as 0');
   });
 
   for (const kind of ['first hand-ins', 'resubmissions']) {

@@ -160,5 +160,5 @@ export function linkTo(entry: Entry, {up = '', lab}: LinkOptions = {}): Content 
 export function namesOf(entries: readonly Entry[], fewest: number): Content {
   const links = joined(entries.map(entry => linkTo(entry)), ', ');
   return entries.length <= fewest ? links
-    : html`<details><summary>${entries.length} submissions</summary>${links}</details>`;
+    : html`<details><summary>Names</summary>${links}</details>`;
 }

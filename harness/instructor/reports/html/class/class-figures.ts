@@ -8,7 +8,6 @@
 import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
-import {countStudents} from '../../lab-states';
 
 export interface Bar {
   readonly label: string;
@@ -74,7 +73,6 @@ export interface LabFigures {
   readonly points: readonly number[];
   readonly median: number;
   readonly average: number;
-  readonly full: number;
   /** This many of the scores belong to students who missed the lab. */
   readonly missed?: number;
   /** Nothing of it is written. */
@@ -101,8 +99,6 @@ function figuresOf(labs: readonly LabGrade[], grades: readonly Grade[]): LabFigu
   const points = pointsInLab(grades, lab.lab);
   return {
     lab, points, median: medianOf(points), average: averageOf(points),
-    full: countStudents(
-      grades.filter(grade => (settledPoints(grade, lab.lab) ?? -1) >= lab.pointsMost)),
     missed: grades.filter(({missed}) => missed?.includes(lab.lab)).length,
     notBegun: labs.filter(({scenarios}) => (
       scenarios.length > 0 && scenarios.every(({verdict}) => verdict === 'not written')

@@ -28,10 +28,13 @@ const MISTAKES = `
 .mistakes { margin: 0; padding: 0; list-style: none; }
 .mistakes > li, .others > summary { display: flex; gap: 4px 14px; align-items: center;
   padding: 9px 0; border-top: 1px solid var(--line); }
-.mistakes > li > div:first-of-type { flex: 1; min-width: 0; }
+.mistakes .tally + div { flex: 1; min-width: 0; }
 .mistakes .row { flex: none; }
-.tally { flex: none; min-width: 44px; font-size: 25px; text-align: right; }
-.others > summary { color: var(--soft); }
+.tally { flex: none; width: 56px; color: var(--soft); font-size: 12px; text-align: center; }
+.tally b { display: block; color: var(--ink); font-size: 25px; line-height: 1.1; }
+.cost { display: inline-block; }
+.mistakes code { padding: 1px 4px; border-radius: 4px; background: var(--faint); }
+.others > summary { padding-left: 70px; color: var(--soft); }
 .others > summary::after { content: 'Show'; color: var(--accent); font-size: 14px; }
 .others[open] > summary::after { content: 'Hide'; }
 @media (max-width: 640px) {

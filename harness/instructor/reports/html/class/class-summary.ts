@@ -7,14 +7,14 @@
  */
 import {settledPoints, sumOf} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
-import {countStudents, labStatesInWords} from '../../lab-states';
+import {countLabStates, countStudents, labStatesInWords} from '../../lab-states';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, countOf, html, pointsText} from '../markup';
 import {barsOf, medianOf, shareOf, totalsOf} from './class-figures';
 import type {ClassScope} from './class-page';
-import {histogram} from './histogram';
-import {leadingMistakes} from './mistake-list';
+import {CHART_SCORES_MIN, histogram} from './histogram';
+import {countAffected, leadingMistakes} from './mistake-list';
 
 export interface ClassSummary {
   readonly headline: string;
@@ -26,10 +26,8 @@ export function summariseClass(view: ClassView, scope: ClassScope): ClassSummary
   const expected = everybody.filter(grade => !isExcused(grade, scope));
   const passing = countStudents(expected.filter(grade => passesEveryTest(grade, scope)));
   const students = countOf(countStudents(expected), 'student');
-  const others = countStudents(expected) - passing;
-  const counts = labStatesInWords(everybody, scope.labs);
   const sentences =
-    [explainFailures(scope, others), medianInWords(view, scope), `Students: ${counts}.`];
+    [explainFailures(scope), medianInWords(view, scope), statesInWords(everybody, scope)];
   return {
     headline: `${nameLabs(view, scope)}: ${passing} of ${students} passed every test`,
     details: sentences.filter(sentence => sentence !== '').join(' '),
@@ -38,7 +36,7 @@ export function summariseClass(view: ClassView, scope: ClassScope): ClassSummary
 
 export function pointsChart(view: ClassView, scope: ClassScope): Content {
   const shares = scoresIn(view, scope).filter(({pointsMost}) => pointsMost > 0).map(shareOf);
-  if (shares.length === 0) return NOTHING;
+  if (shares.length < CHART_SCORES_MIN) return NOTHING;
   return html`<section aria-labelledby="points"><h2 id="points">Points, in per cent</h2>
 ${histogram(barsOf(shares, 5), {label: 'Points', stepWidth: 54})}</section>`;
 }
@@ -59,22 +57,26 @@ function passesEveryTest(grade: Grade, {labs}: ClassScope): boolean {
     graded.every(({scenarios}) => scenarios.every(({verdict}) => verdict === 'passed'));
 }
 
-function explainFailures(scope: ClassScope, otherCount: number): string {
+/** The headline has the size of the class, which says it all if everybody is graded. */
+function statesInWords(grades: readonly Grade[], {labs}: ClassScope): string {
+  if (countLabStates(grades, labs).size === 1) return '';
+  return `Students: ${labStatesInWords(grades, labs)}.`;
+}
+
+/** A single mistake has its count beside it. */
+function explainFailures(scope: ClassScope): string {
   const shown = leadingMistakes(scope);
-  if (shown.length === 0) return '';
-  const explained = countStudents([...new Set(shown.flatMap(({grades}) => grades))]);
-  const sum = shown.reduce((total, {grades}) => total + countStudents(grades), 0);
-  const subject = shown.length === 1 ? 'this mistake' : `one of these ${shown.length} mistakes`;
-  const overlap = sum > explained ? ', and some made several' : '';
-  return `${explained} of the other ${otherCount} made ${subject}${overlap}.`;
+  if (shown.length < 2) return '';
+  return `The ${shown.length} mistakes below affect ${countAffected(shown)}.`;
 }
 
 function medianInWords(view: ClassView, scope: ClassScope): string {
   const {values, most} = totalsOf(scoresIn(view, scope));
   if (values.length === 0) return '';
   const median = medianOf(values);
-  return most === undefined ? `The median is ${Math.round(median)} % of the possible points.`
-    : `The median is ${pointsText(median)} of ${pointsText(most)}.`;
+  const subject = values.length === 1 ? 'The only score' : 'The median';
+  return most === undefined ? `${subject} is ${Math.round(median)} % of the possible points.`
+    : `${subject} is ${pointsText(median)} of ${pointsText(most)}.`;
 }
 
 /** Returns the grades as if the term had only these labs. Those without points are left out. */

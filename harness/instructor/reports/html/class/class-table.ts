@@ -15,7 +15,7 @@ import type {ClassView, Entry} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, brief, html, pointsText} from '../markup';
 import {scrolling} from '../page';
-import {shareOf} from './class-figures';
+import {shareOf, totalsOf} from './class-figures';
 import {filterMarks} from './class-filters';
 import type {ClassScope} from './class-page';
 import {flagsInLab, rowNotes, timeliness, whoInWords} from './row-notes';
@@ -29,18 +29,17 @@ const FIGURES = {
 
 interface PointsColumn {
   readonly heading: string;
-  readonly most: number;
+  /** Undefined if the students' maximums differ. Each cell then has its own. */
+  readonly most: number | undefined;
   /** A cell without points names the student's state in this lab. */
   readonly lab?: number;
   points(grade: Grade): number | undefined;
-  /** The default is `most`. */
-  ownMost?(grade: Grade): number;
 }
 
 export function classTable(view: ClassView, scope: ClassScope): Content {
   const {lab} = scope;
   const columns = lab === undefined ? columnsOfTerm(view) : columnsOfLab(view, lab);
-  const words = lab === undefined ? ['Notes'] : ['Handed in', 'First problem in this lab'];
+  const words = lab === undefined ? ['Notes'] : ['Status', 'First problem, and notes'];
   const firstMistakes = findFirstMistakes(scope);
   const rows = sortRows(view.entries, lab).map(entry => html`<tr ${filterMarks(entry)}
 data-points="${pointsMarks(entry.grade, columns)}"><th scope="row">${linkTo(entry, {lab})}${
@@ -50,8 +49,8 @@ ${lab === undefined ? NOTHING : html`<td class="count">${timeliness(entry.grade,
 <td class="notes">${rowNotes(entry, {lab, first: firstMistakes.get(entry.grade)})}</td></tr>\n`);
   return scrolling('All submissions, one row each', html`<table class="class">
 <thead><tr><th scope="col" class="sorts">Student</th>${columns.map(({heading, most}) =>
-    html`<th scope="col" class="number sorts">${heading}<span class="most"> of ${
-      pointsText(most)}</span></th>`)}
+    html`<th scope="col" class="number sorts">${heading}${
+    most === undefined ? NOTHING : html`<span class="most"> of ${pointsText(most)}</span>`}</th>`)}
 ${words.map(heading => html`<th scope="col">${heading}</th>`)}</tr>
 ${Object.entries(FIGURES).map(([figure, label]) => html`<tr class="figures" data-figure="${figure}"
 hidden=""><th scope="row">${label}</th>${columns.map(() => html`<td class="number"></td>`)}<td
@@ -76,24 +75,23 @@ function columnsOfTerm({labs, entries}: ClassView): readonly PointsColumn[] {
   const grades = entries.map(({grade}) => grade);
   const total: PointsColumn = {
     heading: 'Total',
-    most: Math.max(0, ...grades.map(({pointsMost}) => pointsMost)),
+    most: totalsOf(grades).most || undefined,
     points: grade => settledPoints(grade),
-    ownMost: ({pointsMost}) => pointsMost,
   };
-  const ofLabs = labs.map(viewed => testsColumn(shortLabName(viewed), viewed));
+  const ofLabs = labs.map(viewed => labColumn(shortLabName(viewed), viewed));
   return [total, ...ofLabs, ...furtherColumns(grades)];
 }
 
 /** The final points get a column only if lateness or an adjustment has moved somebody's. */
 function columnsOfLab({labs, entries}: ClassView, lab: number): readonly PointsColumn[] {
   const grades = entries.map(({grade}) => grade);
-  const tests = testsColumn('Tests', labs.find(viewed => viewed.lab === lab)!);
-  const final = {...tests, heading: 'Final', points: (grade: Grade) => settledPoints(grade, lab)};
-  const hasMoved = grades.some(grade => tests.points(grade) !== final.points(grade));
-  return [tests, ...hasMoved ? [final] : [], ...furtherColumns(grades)];
+  const earned = labColumn('Points', labs.find(viewed => viewed.lab === lab)!);
+  const final = {...earned, heading: 'Final', points: (grade: Grade) => settledPoints(grade, lab)};
+  const hasMoved = grades.some(grade => earned.points(grade) !== final.points(grade));
+  return [earned, ...hasMoved ? [final] : [], ...furtherColumns(grades)];
 }
 
-function testsColumn(heading: string, {lab, pointsMost}: ClassView['labs'][number]): PointsColumn {
+function labColumn(heading: string, {lab, pointsMost}: ClassView['labs'][number]): PointsColumn {
   return {heading, lab, most: pointsMost, points: grade => earnedPoints(grade, lab)};
 }
 
@@ -110,7 +108,7 @@ function furtherColumns(grades: readonly Grade[]): readonly PointsColumn[] {
 function pointsMarks(grade: Grade, columns: readonly PointsColumn[]): string {
   return JSON.stringify(columns.map(column => {
     const points = column.points(grade);
-    return points === undefined ? null : [points, column.ownMost?.(grade) ?? column.most];
+    return points === undefined ? null : [points, column.most ?? grade.pointsMost];
   }));
 }
 
@@ -121,7 +119,7 @@ function pointsCell(grade: Grade, column: PointsColumn): Content {
     if (state !== 'excused' && state !== 'refused') return NOT_GRADED;
     return html`<td class="number quiet">${state}</td>`;
   }
-  const most = column.ownMost?.(grade) ?? column.most;
-  const outOf = html`<span class="quiet"> of ${pointsText(most)}</span>`;
-  return html`<td class="number">${pointsText(points)}${most === column.most ? '' : outOf}</td>`;
+  const outOf = column.most !== undefined ? NOTHING
+    : html`<span class="quiet"> of ${pointsText(grade.pointsMost)}</span>`;
+  return html`<td class="number">${pointsText(points)}${outOf}</td>`;
 }

@@ -9,6 +9,9 @@ import type {Bar} from './class-figures';
 import type {Content} from '../markup';
 import {html} from '../markup';
 
+/** A chart of fewer scores says less than the scores themselves. */
+export const CHART_SCORES_MIN = 3;
+
 const HEIGHT = 64;
 const TOP = 16;
 const BOTTOM = 18;

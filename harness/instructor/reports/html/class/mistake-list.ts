@@ -29,13 +29,17 @@ export function mistakeList(view: ClassView, scope: ClassScope): Content {
   const others = mistakes.filter(mistake => !shown.includes(mistake)).sort(moreCommonFirst);
   const rows = (some: readonly ClassMistake[]): Content => (some.length === 0 ? NOTHING
     : html`<ul class="mistakes">${some.map(mistake => mistakeRow(mistake, view, scope))}</ul>`);
-  const otherCount = countStudents([...new Set(others.flatMap(({grades}) => grades))]);
   const kind = countOf(others.length, shown.length === 0 ? 'problem' : 'other problem');
-  const folded = others.length === 0 ? NOTHING : html`<details class="others"><summary><b
-class="tally">${otherCount}</b> <span>${otherCount === 1 ? 'has' : 'have'} ${
-  others.length === 1 ? '' : 'one of '}${kind}</span></summary>${rows(others)}</details>`;
+  const verb = others.length === 1 ? 'affects' : 'affect';
+  const folded = others.length === 0 ? NOTHING : html`<details class="others"><summary>${kind} ${
+    verb} ${countAffected(others)}</summary>${rows(others)}</details>`;
   return html`<section aria-labelledby="claims"><h2 id="claims">What went wrong</h2>
 ${mistakes.length === 0 ? html`<p>No mistake was found.</p>` : [rows(shown), folded]}</section>`;
+}
+
+/** Returns a text such as '6 students'. A student with several of the mistakes counts once. */
+export function countAffected(mistakes: readonly ClassMistake[]): string {
+  return countOf(countStudents([...new Set(mistakes.flatMap(({grades}) => grades))]), 'student');
 }
 
 /** Returns the path of a mistake's page below the report's folder. */
@@ -60,13 +64,15 @@ function mistakeRow(mistake: ClassMistake, view: ClassView, scope: ClassScope): 
   const facts: Content[] = [];
   if (scope.lab === undefined) facts.push(`Lab ${mistake.lab}`);
   if (mistake.harm === 'data') facts.push(html`<span class="failed">Can lose data</span>`);
-  if (suspect !== undefined) facts.push(html`<span translate="no">${brief(suspect, 60)}</span>`);
-  facts.push(describeCost(mistake));
-  if (view.courseName !== undefined) {
-    const reach = count === 1 ? 'has your comment' : `your comment reaches all ${count}`;
-    facts.push(findComment(mistake) === undefined ? 'no comment yet' : reach);
+  if (suspect !== undefined) {
+    facts.push(html`suspect: <code translate="no">${brief(suspect, 60)}</code>`);
   }
-  return html`<li><b class="tally">${count}</b> <div><b>${brief(mistake.title, 200)}</b>
+  facts.push(html`<span class="cost">${describeCost(mistake)}</span>`);
+  if (view.courseName !== undefined) {
+    facts.push(findComment(mistake) === undefined ? 'no comment yet' : 'has your comment');
+  }
+  return html`<li><div class="tally"><b>${count}</b> ${count === 1 ? 'student' : 'students'}</div>
+<div><b>${brief(mistake.title, 200)}</b>
 <div class="quiet small">${joined(facts, ' · ')}</div></div>
 ${view.progress === undefined ? buttons(mistake) : NOTHING}</li>\n`;
 }
@@ -76,8 +82,8 @@ function describeCost({cost, cases, grades}: ClassMistake): string {
   const points = pointsText(cost > EXACT_COST_MAX ? Math.round(cost) : cost);
   const sum = `cost ${points} ${points === '1' ? 'point' : 'points'}`;
   if (cases.length === 1) return sum;
-  const unit = countStudents(grades) === cases.length ? 'student' : 'submission';
-  return `${sum} across ${countOf(cases.length, unit)}`;
+  if (countStudents(grades) === cases.length) return `${sum} in total`;
+  return `${sum} across ${countOf(cases.length, 'submission')}`;
 }
 
 function buttons(mistake: ClassMistake): Content {

@@ -107,7 +107,11 @@ function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Exce
     return note('The grader suspects no single function. Their pages have all the code.');
   }
   const unshown = rivals.slice(SHOWN_SUSPECTS_MAX - 1).map(({name}) => name);
-  if (unshown.length > 0) quotes.push(note(`Further suspects: ${brief(unshown.join(', '), 400)}.`));
+  if (unshown.length > 0) {
+    const names = brief(unshown.join(', '), 400);
+    const content = html`<p class="quiet small">Further suspects: <code>${names}</code></p>`;
+    quotes.push({key: names, content});
+  }
   return joinExcerpts(quotes);
 }
 

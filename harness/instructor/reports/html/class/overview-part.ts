@@ -7,11 +7,11 @@ import type {Grade} from '../../../points/grade';
 import {momentInWords} from '../../../points/lateness';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
-import {NOTHING, brief, countOf, html, pointsText} from '../markup';
+import {NOTHING, brief, html, pointsText} from '../markup';
 import {factList} from '../page';
 import {barsOf, labFigures, medianOf} from './class-figures';
 import type {LabFigures} from './class-figures';
-import {histogram} from './histogram';
+import {CHART_SCORES_MIN, histogram} from './histogram';
 import {termSection} from './term-part';
 import {whoIsWhere} from './who-is-where';
 
@@ -31,17 +31,21 @@ without a grade are left out. A group has one score.</p>
 }
 
 function labCard(figures: LabFigures): Content {
-  const {lab, points, median, average, full, notBegun, stoodIn, missed = 0} = figures;
+  const {lab, points, median, average, notBegun, stoodIn, missed = 0} = figures;
   const shares = points.map(score => (lab.pointsMost === 0 ? 0 : score / lab.pointsMost));
-  const notes = [`${full} with all points`];
+  const notes = points.length === 1 ? [] : [`${points.length} scores`];
   if (missed > 0) notes.push(`${missed} missed, as 0`);
   if (notBegun > 0) notes.push(`${notBegun} not begun`);
   if (stoodIn > 0) notes.push(`${stoodIn} graded on correct earlier labs`);
-  return html`<li><h3>Lab ${lab.lab} · ${lab.title}</h3>
-<p>median <strong>${pointsText(median)}</strong> of ${pointsText(lab.pointsMost)}, average ${
-  pointsText(average)}, of ${countOf(points.length, 'score')}</p>
-${histogram(barsOf(shares, 5), {label: `Lab ${lab.lab}`, stepWidth: 40})}
-<p class="quiet">${notes.join(' · ')}</p></li>`;
+  const most = pointsText(lab.pointsMost);
+  const scores = points.length === 1
+    ? html`The only score is <strong>${pointsText(median)}</strong> of ${most}.`
+    : html`median <strong>${pointsText(median)}</strong> of ${most}, average ${
+      pointsText(average)}`;
+  const chart = points.length < CHART_SCORES_MIN ? NOTHING
+    : histogram(barsOf(shares, 5), {label: `Lab ${lab.lab}`, stepWidth: 40});
+  return html`<li><h3>Lab ${lab.lab} · ${lab.title}</h3><p>${scores}</p>
+${chart}<p class="quiet">${notes.join(' · ')}</p></li>`;
 }
 
 function howItWasGraded(grades: readonly Grade[]): Content {

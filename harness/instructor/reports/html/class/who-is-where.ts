@@ -3,6 +3,7 @@
  *
  * Read next: class-states.ts, which says who is in which state.
  */
+import {groupedBy} from '../../../../system/grouped-by';
 import {countStudents} from '../../lab-states';
 import type {State} from './class-states';
 import {STATES, whereIn} from './class-states';
@@ -17,19 +18,27 @@ const NAMED_AT_MOST = 8;
 
 export function whoIsWhere(entries: readonly Entry[]): Content {
   const facts = TOLD.flatMap(state => {
-    const groups = new Map<string, Entry[]>();
+    const groups = new Map<number | undefined, Entry[]>();
     for (const entry of entries) {
       // Who handed in nothing at all is missing in every lab, and told once.
       if (state === 'missing' && entry.grade.handedInNothing === true) continue;
       const where = whereIn(entry, state);
-      for (const place of where === 'whole' ? [''] : where.map(lab => ` in lab ${lab}`)) {
-        groups.set(place, [...groups.get(place) ?? [], entry]);
+      for (const lab of where === 'whole' ? [undefined] : where) {
+        groups.set(lab, [...groups.get(lab) ?? [], entry]);
       }
     }
-    return [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([place, some]) => (
-      html`<dt>${WORDS[state] ?? STATES[state]}${place}: <strong>${
+    // Labs with the same students share a line.
+    const lines = groupedBy([...groups].sort(([a = 0], [b = 0]) => a - b),
+      ([, some]) => JSON.stringify(some.map(({grade}) => grade.submission)));
+    return [...lines.values()].map(line => {
+      const labs = line.flatMap(([lab]) => lab ?? []);
+      const noun = labs.length === 1 ? 'lab' : 'labs';
+      const place = labs.length === 0 ? '' : ` in ${noun} ${labs.join(', ')}`;
+      const [, some] = line[0]!;
+      return html`<dt>${WORDS[state] ?? STATES[state]}${place}: <strong>${
         countStudents(some.map(({grade}) => grade))}</strong></dt>
-<dd>${namesOf(some, NAMED_AT_MOST)}</dd>`));
+<dd>${namesOf(some, NAMED_AT_MOST)}</dd>`;
+    });
   });
   return facts.length === 0 ? NOTHING : html`<section aria-labelledby="who"><h2 id="who">Missing,
 excused, held back or unsafe</h2><dl class="facts">${facts}</dl></section>`;

@@ -274,7 +274,8 @@ describe('the HTML report in a browser', () => {
         ['Median of the 10 shown', pointsText(medianOf(totals)), pointsText(first!.median)]);
       expect((await cells(1))[2]).to.equal(pointsText(first!.average));
       expect(await page.locator('#submissions').textContent()).to.equal('Submissions shown');
-      expect((await cells(2))[2]).to.equal(`${first!.full} of ${first!.points.length}`);
+      const full = first!.points.filter(points => points >= first!.lab.pointsMost);
+      expect((await cells(2))[2]).to.equal(`${full.length} of ${first!.points.length}`);
       await choice('state').selectOption('excused');
       expect(await figures.filter({visible: true}).count(), 'of nobody').to.equal(0);
     });

@@ -42,7 +42,7 @@ describe('figures of a lab', () => {
       grade('a', 7), grade('b', 7, MISTAKES.counts), grade('c', 3), refused,
     ]);
     expect(figures.map(({lab}) => lab.lab)).to.deep.equal([1, 2, 3, 4, 5, 6, 7]);
-    expect(figures[3]).to.deep.include({full: 1, notBegun: 1, points: [10, 5, 0], median: 5});
-    expect(figures[0]).to.deep.include({full: 3, notBegun: 0, points: [8, 8, 8]});
+    expect(figures[3]).to.deep.include({notBegun: 1, points: [10, 5, 0], median: 5});
+    expect(figures[0]).to.deep.include({notBegun: 0, points: [8, 8, 8]});
   });
 });

@@ -50,7 +50,7 @@ describe('the states of a class', () => {
       'dara Tuesday – not graded – not graded – not graded nothing was handed in',
       `cleo 2 of 10 excused 2 Lab 5: ${FAILS} Lab 5 can lose data`,
       `ben Friday 5 of 10 5 – not graded Lab 1: ${FAILS}`,
-      `Ada s1 · Tuesday 19 10 9 Lab 5: ${FAILS} Lab 5: submitted again, ` +
+      `Ada s1 · Tuesday 19 of 20 10 9 Lab 5: ${FAILS} Lab 5: submitted again, ` +
         '4 (12 November) → 9 ✔ counts (16 November) 2 late days used, 1 left',
     ]);
   });
@@ -71,7 +71,23 @@ describe('figures of students with different labs', () => {
     expect(totalsOf(course)).to.deep.equal({values: [95, 50, 20], most: undefined, full: 0});
     expect(text).to.include('Students: 3 graded, 1 handed in nothing')
       .and.include('median is 50 % of the possible points');
-    expect(text).to.include('median 7.5 of 10, average 7.5, of 2 scores');
+    expect(text).to.include('median 7.5 of 10, average 7.5 2 scores');
+  });
+
+  it('have no maximum in the heading of the totals', () => {
+    expect(text).to.match(/Student Total 1 /);
+  });
+
+  it('have no chart and no median of one student, and name the same students once', () => {
+    const ahead = madeGrade('ines', {labs: [1, 2, 3].map(lab => madeLab(lab, 10))});
+    const others = [...'abcdefghi'].map(name => madeGrade(name, {notGraded: [2, 3]}));
+    const pages = pagesOf([ahead, ...others]);
+    const all = pages.get('report/all.html')!;
+    expect(allOf(all, /"histogram" role="img" aria-label="(.*?):/g)).to.eql(['Points', 'Lab 1']);
+    expect(textOf(all))
+      .to.include('not graded in labs 2, 3: 9 Names a').and.not.include('Students: 10 graded');
+    expect(pages.get('report/lab-2.html'))
+      .to.include('The only score is 10 of 10.').and.not.include('<svg class="histogram"');
   });
 
   it('are points where all have the same labs', () => {

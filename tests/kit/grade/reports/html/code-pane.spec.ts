@@ -265,7 +265,7 @@ describe('the pages of a mistake', () => {
     expect(shownLines(excerpts[1]!)).to.have.length(END - HEAD + 1);
     expect(textOf(page)).to.include('// cleo').and.include('Your comment. Read Figure 8.');
     expect(textOf(pages.get('report/lab-4.html')!))
-      .to.match(/CommitIndex · cost [\d.]+ points across 3 students · your comment reaches all 3/);
+      .to.match(/suspect: advanceCommitIndex · cost [\d.]+ points in total · has your comment/);
   });
 
   function textWith(change: Partial<Grade['labs'][number]['fixFirst']>): string {
@@ -278,7 +278,7 @@ describe('the pages of a mistake', () => {
   it('show three suspects of a student, and name the others', () => {
     const otherPlaces = ['second', 'third', 'fourth'].map(name => `${name} (skeleton/a.ts:1)`);
     expect(textWith({isUnsure: true, otherPlaces}))
-      .to.include('a.ts another suspect').and.include('Further suspects: fourth.');
+      .to.include('a.ts another suspect').and.include('Further suspects: fourth');
   });
 
   it('show the function that is suspected for another mistake of the student', () => {

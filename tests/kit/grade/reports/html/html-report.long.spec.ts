@@ -84,9 +84,9 @@ describe('the page of the class', () => {
     const ofLab = textOf(pagesOf(grades, {latestLabs: [4]}).get('report/index.html') ?? '');
     expect(ofLab).to.equal(textOf(pages.get('report/lab-4.html') ?? ''));
     expect(ofLab).to.match(new RegExp([
-      'Lab 4: 15 of 30 students passed every test 9 of the other 15 made one of these 2 mistakes',
+      'Lab 4: 15 of 30 students passed every test The 2 mistakes below affect 9 students',
       'Students: 29 graded, 1 refused',
-      'What went wrong 8 The leader commits an entry from an earlier term',
+      'What went wrong 8 students The leader commits an entry from an earlier term',
       'Before you upload 1 submission was refused Oscar Outside',
       'All submissions',
     ].join('.*')));
