@@ -8,9 +8,9 @@ import {overviewLines} from '../progress/progress-lines';
 import {chosenWayLines} from '../progress/way-lines';
 import {tidy} from '../report/look';
 import {output} from '../report/output';
-import {ProgressStore} from '../runner/progress-store';
+import {ProgressStore, isKitSolution} from '../runner/progress-store';
 import {isCourseCopy} from '../scenario/course';
-import {defaultSubjectName, findSubject} from '../scenario/subject';
+import {findSubject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {WrongUse} from '../system/wrong-use';
 import {leave, print} from './leave';
@@ -21,7 +21,12 @@ const IN_KIT = [
   'To do the labs:   npx flotilla learn ../my-raft',
   `To teach them:    read ${manualPage('first-term.md')}`,
   'To see progress:  npx flotilla status --subject skeleton',
-  'All commands:     npx flotilla --help',
+  'All commands:     npx flotilla help --all',
+];
+
+const ON_REFERENCE = [
+  'These runs tested the kit\'s own solution, in reference/. To see your progress:',
+  '  npx flotilla status --subject skeleton',
 ];
 
 interface StatusOptions {
@@ -31,16 +36,19 @@ interface StatusOptions {
 }
 
 export async function statusCommand(options: StatusOptions): Promise<void> {
-  const isInKit = options.subject === undefined && defaultSubjectName() === 'reference';
-  if (isInKit && options.way === undefined) {
-    print(...IN_KIT);
-    return leave(0);
-  }
   const look = output.look(options);
   const subject = findSubject(options.subject);
   const store = new ProgressStore(subject).load();
   if (options.way !== undefined) chooseWay(store, options.way);
+  if (options.subject === undefined && isKitSolution(subject)) {
+    print(...IN_KIT);
+    return leave(0);
+  }
   const standings = store.standings();
+  if (isKitSolution(subject)) {
+    print(...overviewLines(standings, look), '', ...ON_REFERENCE);
+    return leave(0);
+  }
   const broken = store.brokenLines(standings, look);
   const setting = {way: store.way, subjectOptions: subjectOptions(subject.named, undefined)};
   print(
@@ -48,7 +56,7 @@ export async function statusCommand(options: StatusOptions): Promise<void> {
     ...overviewLines(standings, look, {next: store.next(standings), way: store.way}), '',
     ...[...store.warnings].map(warning => tidy(warning, look)),
     ...store.canTakeShortWay() ? chosenWayLines(standings, setting) : [],
-    'npx flotilla --help lists all commands.', '',
+    'npx flotilla help --all lists all commands.', '',
     ...store.buildLines(store.next(standings)).map(line => tidy(line, look)),
     ...store.closingLines(standings, look),
   );

@@ -2,12 +2,13 @@
  * Moves --watch on to the next step or lab, once the tests that it watches pass.
  *
  * Promises: a watch stays where it is if its tests passed from the start, or are no step or lab.
+ * It also stays if it tests the kit's own solution.
  * The ending of the short way stays on the screen until the next save.
  * Read next: watch-process.ts.
  */
 import type {Step, Unit} from '../progress/units';
 import {isAtEndOfShortWay} from '../progress/way-progress';
-import {ProgressStore} from '../runner/progress-store';
+import {ProgressStore, isKitSolution} from '../runner/progress-store';
 import type {RunProgress} from '../runner/run-progress';
 import {findSubject} from '../scenario/subject';
 import type {WatchedRun} from './watch';
@@ -34,7 +35,7 @@ export class WatchRoute {
     if (this.current === undefined) {
       const next = store.next(standings);
       const isBare = (words[0] ?? grep ?? step ?? program) === undefined;
-      if (!isBare || !next || subject.name === 'reference') return this.asked;
+      if (!isBare || !next) return this.asked;
       this.isMoving = true;
       return this.moveTo(store, next.standing.unit, next.step);
     }
@@ -65,7 +66,8 @@ export class WatchRoute {
   }
 
   private canMove(): boolean {
-    const {runner, options: {id, seed, seeds, all, rest}} = this.asked;
+    const {runner, options: {id, seed, seeds, all, rest, subject, program}} = this.asked;
+    if (program === undefined && isKitSolution(findSubject(subject))) return false;
     return (runner ?? id ?? seed ?? seeds) === undefined && !all && !rest;
   }
 

@@ -21,7 +21,7 @@ import type {Look} from '../report/look';
 import {copySettings, isCourseCopy, pointsInCourse} from '../scenario/course';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {modulesOf, subjectFiles} from '../scenario/subject';
+import {defaultSubjectName, findReference, modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
@@ -318,4 +318,9 @@ function readText(file: string): string {
   } catch {
     return '';
   }
+}
+
+/** Another folder may be called `reference` too, even in a students' copy. */
+export function isKitSolution({folder}: Subject): boolean {
+  return folder === findReference()?.folder && defaultSubjectName() === 'reference';
 }

@@ -25,12 +25,12 @@ import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {subjectForLab} from '../scenario/subject';
-import type {ServerProgram, Subject} from '../scenario/subject';
+import type {ServerProgram} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {WrongUse} from '../system/wrong-use';
 import type {Recheck} from './earlier-steps';
 import type {PostponedTests} from './postponed-tests';
-import {ProgressStore, loadStaleBuild, markUnbuiltSources} from './progress-store';
+import {ProgressStore, isKitSolution, loadStaleBuild, markUnbuiltSources} from './progress-store';
 import type {StoredRecord} from './progress-store';
 import type {CodesByStep} from './step-code';
 import type {TestRun} from './test-run';
@@ -112,7 +112,7 @@ export class RunProgress {
     const {store, run: {subject, options, seeds}} = this;
     const [asked] = this.codeByUnit.keys();
     const isPlainRun = (options.grep ?? options.id ?? seeds) === undefined;
-    if (asked === undefined || !isPlainRun || isReference(subject)) return [];
+    if (asked === undefined || !isPlainRun || testsKitSolution(this.run)) return [];
     store.load();
     let earlier = this.listEarlierSteps(asked);
     const outdated = earlier.filter(standing => this.canRecheck(standing));
@@ -144,16 +144,12 @@ export class RunProgress {
     const {store, run: {subject, options}} = this;
     const {runNumber, isSaved} =
       this.saveRun(number => this.newRecords({results, typeErrors, runNumber: number}));
+    // The reference is no student's work, so nothing is done and nothing comes next.
+    if (testsKitSolution(this.run)) return [];
     const finished = {results, typeErrors, runNumber};
     const lines = isSaved ? [] : ['This run could not be saved in build/progress/.'];
     const warning = subject.program ? loadStaleBuild().warnOfStaleBuild(subject.program) : [];
     lines.push(...warning.map(line => tidy(line, look)));
-    if (isReference(subject)) {
-      // The reference is no student's work, so its report ignores earlier runs.
-      store.records.clear();
-      store.unsavedUnits.clear();
-      for (const [unit, record] of this.newRecords(finished)) store.records.set(unit, record);
-    }
     const standings = store.standings();
     this.saveSeenCode();
     const ran = standings.filter(standing => standing.order === runNumber);
@@ -193,10 +189,10 @@ export class RunProgress {
 
   /** Tells the diagnosis of a failed test which functions the student has worked on. */
   historyFor(failed: ScenarioDefinition): History | undefined {
-    const {store, run: {subject, options}} = this;
+    const {store, run: {options}} = this;
     const found = [...this.codeByUnit].find(([{lab, part}]) =>
       lab.number === failed.lab && part?.letter === failed.part);
-    if (found === undefined || isReference(subject)) return undefined;
+    if (found === undefined || testsKitSolution(this.run)) return undefined;
     const [unit, {files}] = found;
     const step = findStepNumber(unit, fullTitleOf(failed));
     const {readHistory} = require('./function-history') as typeof import('./function-history');
@@ -352,6 +348,11 @@ export class RunProgress {
   }
 }
 
-function isReference({name, program}: Subject): boolean {
-  return name === 'reference' && program === undefined;
+/** Returns false if only the kit's own specs run, or only a program in place of a lab's files. */
+export function testsKitSolution(
+  {named, subject, specs}: Pick<TestRun, 'named' | 'subject' | 'specs'>,
+): boolean {
+  if (!isKitSolution(subject)) return false;
+  if (named.length === 0) return specs !== undefined && specs.labs.length > 0;
+  return named.some(({lab}) => subjectForLab(subject, lab.number).program === undefined);
 }

@@ -4,11 +4,13 @@
  * Read next: test-run.ts; turns.ts; run-explainer.ts.
  */
 import type {Host} from '../host/box';
+import {fileSystem, path, root} from '../host/surroundings';
 import type {Guard} from '../host/watchdog';
 import type {CodeReader} from '../report/code-quote';
 import type {ConsoleReportOptions} from '../report/console-report';
 import {output} from '../report/output';
-import {USUAL_TERMINAL_ROWS} from '../report/look';
+import {USUAL_TERMINAL_ROWS, paintFor} from '../report/look';
+import type {Look} from '../report/look';
 import {verdictsOf} from '../report/since-last-run';
 import {allLabs} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
@@ -25,6 +27,7 @@ import {shellOption, shellWord} from '../system/shell-option';
 import type {FinishedRun} from './explain-problems';
 import {MINE} from './own-scenarios';
 import type {RunningTests} from './run-explainer';
+import {testsKitSolution} from './run-progress';
 import {WATCH_LINES, isSelection, isVerbose, isWholeStep} from './test-options';
 import type {TestOptions} from './test-options';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
@@ -78,8 +81,12 @@ function reportOptions(run: TestRun, tests: RunningTests): ConsoleReportOptions 
     plain: options.plain === true, isSelection: isSelection(options), bails: options.bail === true,
     openingLines: async look => run.progress?.recheck(look, {host: tests.running.host, signal}),
     brokenLines: look => run.progress?.brokenLines(look),
-    nextLines: async look =>
-      run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
+    nextLines: async look => {
+      const results = [...tests.definitionsByResult.keys()];
+      const lines = run.progress?.finish(results, await typesChecked, look);
+      const command = testsKitSolution(run) ? writeSkeletonCommand(run) : undefined;
+      return command === undefined ? lines : referenceNote(command, look);
+    },
     explainEarly: canExplainEarly(run)
       ? (look, ahead) => loadExplainer().explainEarly(look, ahead) : undefined,
     explain: async (look, tellFirst) => {
@@ -137,6 +144,36 @@ function writeRunCommand(
     step: options.step === undefined ? undefined : Number(options.step),
     options: [...kept, ...subjectOptions(subject.named, subject.namedProgram), ...added],
   });
+}
+
+/** Writes the command that runs the same labs' tests on the skeleton. */
+function writeSkeletonCommand(run: TestRun): string | undefined {
+  const {named, specs, options} = run;
+  const subject = {...run.subject, named: nameSkeletonHere()};
+  const added = options.watch === true ? ['--watch'] : [];
+  const isWholeKit = run.words.length === 0 && options.watch !== true;
+  const hasKitSpecs = isWholeKit || options.changed !== undefined || (specs?.kit.length ?? 0) > 0;
+  if (!hasKitSpecs) return writeRunCommand({...run, subject}, added);
+  // The kit's own specs do not test the skeleton, so only the labs are named.
+  const words = [...new Set(named.map(({lab}) => labWord(lab.number)))];
+  return writeRunCommand({...run, subject, words}, added);
+}
+
+/** A project that has installed the kit may have its own `skeleton/`, which only a path names. */
+function nameSkeletonHere(): string {
+  const folder = path.resolve('skeleton');
+  const isOwn = folder !== path.join(root, 'skeleton') && fileSystem.exists(folder);
+  return isOwn ? './skeleton' : 'skeleton';
+}
+
+/** Without this note, a reader who has edited the skeleton takes the passed tests for their own. */
+function referenceNote(skeletonCommand: string, look: Look): readonly string[] {
+  const paint = paintFor(look);
+  return [
+    paint.bold(paint.yellow('This run tested the kit\'s own solution, in reference/.')),
+    'It did not test skeleton/. To test that code, run:',
+    `  ${paint.bold(skeletonCommand)}`,
+  ];
 }
 
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */
