@@ -38,6 +38,8 @@ const OF_NO_DISK = /^(bind|connect|kill|listen|spawn)/;
 export async function main(typed: readonly string[]): Promise<void> {
   const isBare = typed.length === 0 || /^--(plain|subject)/.test(typed[0]!);
   let words = isBare ? ['status', ...typed] : typed;
+  // Commander's `help` would take the option for the name of a command.
+  if (words.join(' ') === 'help --all') words = ['--help', '--all'];
   // A lab's tests gain a fifth from early optimization, which runs on another core.
   if (words[0] !== 'test') setV8Flags(OPTIMIZE_LATE);
   const program = new Command('flotilla');

@@ -1,5 +1,5 @@
 /**
- * Arranges --help so that it leads with `grade`, and with the commands and flags that a term needs.
+ * Arranges `course --help` so that it leads with the commands and flags that a term needs.
  *
  * Promises: only the help changes. A new course command or flag is rare until it is listed here.
  * Read next: course-folder-commands.ts; docs/first-term.md, which teaches the same commands.
@@ -27,12 +27,6 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['report', ['--moodle']],
 ]);
 
-/** The program's help only names these. */
-const RARE_COMMANDS = [
-  'handout', 'samples', 'similarity', 'grade-one', 'gradescope', 'languages', 'hand-in-times',
-];
-
-const FOLDER_HEADING = `To grade without setting up a course (${manualPage('grading.md')}):`;
 const TERM_HEADING = `To run a semester (${manualPage('first-term.md')}):`;
 const RARE_HEADING = 'Rarely needed:';
 
@@ -46,18 +40,6 @@ export function leadHelpWithTerm(program: Command): void {
   course.configureHelp({
     groupItems: groupingWithLead(course, new Map([[TERM_HEADING, termCommands]])),
   });
-
-  const grade = program.commands.filter(command => command.name() === 'grade');
-  const lead = new Map([[FOLDER_HEADING, grade], [TERM_HEADING, termCommands]]);
-  const rareCommands = program.commands.filter(command => RARE_COMMANDS.includes(command.name()));
-  program.configureHelp({
-    groupItems: groupingWithLead(program, lead, rareCommands),
-    subcommandTerm: command =>
-      (command.parent === course ? `course ${command.name()}` : new Help().subcommandTerm(command)),
-  });
-  program.addHelpText('after',
-    `\nWithout a course folder, or rarely needed (${manualPage('commands.md')}):\n` +
-    `  ${RARE_COMMANDS.join(', ')}`);
 }
 
 function setRareFlagsApart(command: Command): void {
@@ -73,9 +55,9 @@ function setRareFlagsApart(command: Command): void {
 
 /** Commander groups options with the same function, and those stay as they are. */
 function groupingWithLead(
-  parent: Command, lead: ReadonlyMap<string, Command[]>, omitted: readonly Command[] = [],
+  parent: Command, lead: ReadonlyMap<string, Command[]>,
 ): Help['groupItems'] {
-  const placed = new Set<Command | Option>([...[...lead.values()].flat(), ...omitted]);
+  const placed = new Set<Command | Option>([...lead.values()].flat());
   return (all, visible, getGroup) => {
     const groups = new Help().groupItems(all, visible.filter(item => !placed.has(item)), getGroup);
     if (!Object.is(all, parent.commands)) return groups;

@@ -160,10 +160,9 @@ describe('wrong use', () => {
   });
 
   it('every command explains itself', async () => {
-    const {out} = await one.flotilla(['--help']);
-    const described = new Set(out.match(/(?<=^ {2})\w+(?= )/gm));
-    const onlyNamed = out.trim().split('\n').at(-1)!.trim().split(', ');
-    const names = [...described, ...onlyNamed].filter(name => name !== 'help');
+    const {out} = await one.flotilla(['help', '--all']);
+    const listed = new Set(out.match(/(?<=^ {2})[\w-]+(?= )/gm));
+    const names = [...listed].filter(name => name !== 'help');
     expect(names).to.include.members(['test', 'replay', 'coverage', 'grade', 'bench', 'soak']);
     for (const name of names) {
       const help = await one.flotilla([name, '--help']);

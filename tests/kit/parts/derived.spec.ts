@@ -94,21 +94,41 @@ describe('the sandbox', () => {
 });
 
 describe('--help', () => {
-  it('groups the commands for students, instructors and makers', () => {
-    const program = new Command('flotilla');
+  function helpAfter(...words: readonly string[]): string {
+    let text = '';
+    const program = new Command('flotilla').description('One line.').exitOverride();
+    program.configureOutput({writeOut: written => { text += written; }});
     addCommands(program);
-    const groups = program.helpInformation().split(/^For /m).slice(1);
+    expect(() => program.parse(words, {from: 'user'})).to.throw('outputHelp');
+    return text;
+  }
+
+  it('fits 24 rows of 80 columns with the prompt, and ends with the way to all commands', () => {
+    const lines = helpAfter('--help').trimEnd().split('\n');
+    expect(lines).to.have.length.below(24);
+    expect(lines.filter(line => line.length > 80)).to.deep.equal([]);
+    expect(lines.at(-1)).to.match(/ npx flotilla help --all$/);
+  });
+
+  it('shows the first commands of students, and then those of instructors', () => {
+    const [, students, instructors] = helpAfter('--help').split(/^For /m);
+    expect(students).to.match(/^students:\n[^]* {2}test /);
+    expect(instructors).to.match(/^instructors:\n {2}grade [^]* {2}handout [^]* {2}course /);
+  });
+
+  it('groups the commands for students, instructors and makers', () => {
+    const groups = helpAfter('--help', '--all').split(/^For /m).slice(1);
     expect(groups).to.have.length(3);
     expect(groups[0]).to.match(/^students:\n {2}test [^]*\n {2}play [^]*\n {2}cluster /);
-    expect(groups[1]).to.match(/^instructors:\n[^]* {2}course /);
+    expect(groups[1]).to.match(/^instructors:\n[^]* {2}course new /);
     expect(groups[2]).to.match(/^maintainers:\n[^]* {2}bench /);
   });
 
-  it('begins with the command that grades a folder', () => {
+  it('leaves no command out of the full list', () => {
     const program = new Command('flotilla');
     addCommands(program);
-    expect(/^To .*\n.*/m.exec(program.helpInformation())?.[0])
-      .to.match(/^To grade without .*\n {2}grade \[options\] \[folder\] /);
+    const text = helpAfter('--help', '--all');
+    for (const command of program.commands) expect(text).to.include(`\n  ${command.name()}  `);
   });
 
   it('leads with the commands and flags of the first term\'s guide', () => {
@@ -116,10 +136,10 @@ describe('--help', () => {
     addCommands(program);
     const guide = fs.readFileSync(path.join(root, 'docs/first-term.md'), 'utf8');
     const lines = [...guide.matchAll(/(?:flotilla |`)course (\w+)([^`\n]*)/g)];
-    const lead = program.helpInformation().split(/^For /m)[0]!;
-    expect(lead.match(/(?<=^ {2}course )\w+/gm))
-      .to.have.members([...new Set(lines.map(([, name]) => name))]);
     const course = program.commands.find(command => command.name() === 'course')!;
+    const lead = course.helpInformation().split('Rarely needed:')[0]!;
+    expect(lead.match(/(?<=^ {2})\w+/gm))
+      .to.have.members([...new Set(lines.map(([, name]) => name))]);
     for (const [, name, rest] of lines) {
       const help = course.commands.find(command => command.name() === name)!.helpInformation();
       const usual = help.split('Rarely needed:')[0]!.match(/^ {2}--[\w-]+/gm)!;
