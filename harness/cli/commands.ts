@@ -46,7 +46,11 @@ export function addCommands(program: Command, named?: string): void {
   program.configureHelp({formatHelp: writeProgramHelp});
 }
 
-/** main.ts turns `help --all` into `--help --all`, and commander leaves that option unread. */
+/** Commander's `help` would take `--all` for the name of a command. Its `--help` ignores it. */
+export function translateHelpAll(words: readonly string[]): readonly string[] {
+  return words.join(' ') === 'help --all' ? ['--help', '--all'] : words;
+}
+
 function writeProgramHelp(program: Command, help: Help): string {
   const wantsAll = program.args.includes('--all');
   const all = help.visibleCommands(program).flatMap(command => listRows(command, help));

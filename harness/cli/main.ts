@@ -12,7 +12,7 @@ import {kitBuild} from '../parts/build';
 import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {HAS_REFERENCE} from './command-words';
-import {addCommands} from './commands';
+import {addCommands, translateHelpAll} from './commands';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 import {refuseNpmOptions} from './npm-options';
@@ -37,9 +37,7 @@ const OF_NO_DISK = /^(bind|connect|kill|listen|spawn)/;
 /** Runs a command and sets the process's exit code. */
 export async function main(typed: readonly string[]): Promise<void> {
   const isBare = typed.length === 0 || /^--(plain|subject)/.test(typed[0]!);
-  let words = isBare ? ['status', ...typed] : typed;
-  // Commander's `help` would take the option for the name of a command.
-  if (words.join(' ') === 'help --all') words = ['--help', '--all'];
+  let words = isBare ? ['status', ...typed] : translateHelpAll(typed);
   // A lab's tests gain a fifth from early optimization, which runs on another core.
   if (words[0] !== 'test') setV8Flags(OPTIMIZE_LATE);
   const program = new Command('flotilla');

@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import {CommanderError} from 'commander';
+import {translateHelpAll} from '../../../../harness/cli/commands';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
 import {existsInKit} from '../../../../harness/parts/kit-files';
@@ -47,7 +48,7 @@ function expectAccepted(words: readonly string[], {isWhole}: {readonly isWhole: 
     }
   }
   try {
-    program.parse(words, {from: 'user'});
+    program.parse(translateHelpAll(words), {from: 'user'});
   } catch (error) {
     const isHelp = error instanceof CommanderError && error.exitCode === 0;
     if (!isHelp) throw error;

@@ -26,7 +26,7 @@ export const commandLines = computedOnce(async (): Promise<readonly CommandLine[
   const sessions = await blocksOfKind('session');
   const spans = await inlineCode();
   const files = await manualFiles();
-  const scripts = files.filter(file => !isMarkdown(file));
+  const scripts = files.filter(page => !isMarkdown(page) && !page.file.endsWith('.json'));
   return distinct([
     ...sessions.flatMap(typedLines).flatMap(line => callsIn(line, 'block')),
     ...spans.flatMap(span => callsIn(span, 'sentence')),
