@@ -16,8 +16,8 @@ describe('hidden tests', function tests() {
   /** The kit as a student has it, as far as these commands look. */
   before(() => {
     for (const part of [
-      'harness', 'labs', 'skeleton', 'tests/3-replication', 'tests/4-commit', 'package.json',
-      'tsconfig.json',
+      'harness', 'labs', 'skeleton', 'tests/1-log', 'tests/3-replication', 'tests/4-commit',
+      'package.json', 'tsconfig.json',
     ]) {
       fs.cpSync(path.join(root, part), path.join(copy, part), {recursive: true});
     }
