@@ -81,7 +81,8 @@ describe('a loss of data that is not problem 1', () => {
         const size = {rows, columns: 100};
         const lines = print({brief: true, screen, size}).trimEnd().split('\n');
         const visible = lines.slice(1 + ownRows - rows).join('\n');
-        expect(visible, `${rows} rows`).to.match(/stall-0.*(Another problem|A bug here) can lose data.*Next:/s)
+        expect(visible, `${rows} rows`)
+          .to.match(/stall-0.*(Another problem|A bug here) can lose data.*Next:/s)
           .and.include('vote (');
       }
     }
