@@ -6,9 +6,9 @@
  * Read next: grade.ts; grader/make-samples.ts.
  */
 import {manualPage} from '../../cli/manual-page';
-import {addPoints, roundPoints} from '../../scenario/points';
 import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
+import {roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {NEW_COURSE_CAP} from '../points/policy';
 import {alignColumns, wrap} from '../../world/text-layout';
@@ -115,9 +115,10 @@ function labInWords(lab: LabGrade): readonly string[] {
   return [place === undefined ? sentence : `${sentence} See ${place}.`];
 }
 
-function capInWords({capped, stepGains = []}: LabGrade): readonly string[] {
+function capInWords({capped, scenarios}: LabGrade): readonly string[] {
   if (capped === undefined) return [];
-  const ofTests = roundPoints(capped.points - roundPoints(addPoints(stepGains)));
+  const passed = scenarios.filter(({verdict}) => verdict === 'passed');
+  const ofTests = roundPoints(sumOf(passed, 'pointsMost'));
   return [`Before the cap, the tests alone gave ${ofTests}.`];
 }
 

@@ -65,12 +65,6 @@ describe('npm start', () => {
     expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Found: +Labs 1 to 4: not written/m);
   });
 
-  it('tells the points before the cap, if the cap took some', () => {
-    const grade = madeGrade('zoe', {labs: [{...madeLab(3, 7), capped: {points: 9.5, atMost: 7}}]});
-    expect(tourTable([grade]).join('\n')).to.include('Before the cap, the tests alone gave 9.5.');
-    expect(tourTable([madeGrade('zoe')]).join('\n')).to.not.include('cap');
-  });
-
   it('grades with the cap of a new course, which no real class inherits', () => {
     expect(read('results/journal.jsonl')).to.include('"safety":{"labAtMost":0.7}');
     expect(lastPolicyIn(path.join(folder, 'results'))).to.equal(undefined);
@@ -92,5 +86,18 @@ describe('npm start', () => {
   it('names the guide by its path from the folder in which it ran', () => {
     const guide = started.out.trimEnd().split('\n').at(-1)!.trim();
     expect(read(guide)).to.match(/^# Your first semester/);
+  });
+});
+
+describe('the table of npm start', () => {
+  it('tells what the tests alone gave, if the cap took points', () => {
+    // The tests and the step points add up to 9.508, which is stored as 9.51.
+    const lab = {
+      ...madeLab(3, 9.444), points: 7, capped: {points: 9.51, atMost: 7},
+      stepGains: [{points: 0.064, steps: [3], kept: 0}],
+    };
+    expect(tourTable([madeGrade('zoe', {labs: [lab]})]).join('\n'))
+      .to.include('Before the cap, the tests alone gave 9.44.');
+    expect(tourTable([madeGrade('zoe')]).join('\n')).to.not.include('cap');
   });
 });
