@@ -1,5 +1,6 @@
 /** A run on the kit's own solution says so at its end, and is nobody's progress. */
 import {expect} from 'chai';
+import {EditedKit} from '../compatibility/manual/edited-kit';
 import {copyOf, flotilla} from './run-flotilla';
 
 const NOTE = 'This run tested the kit\'s own solution, in reference/.\nIt did not test skeleton/.';
@@ -44,6 +45,17 @@ describe('a run on the reference', () => {
       expect(out).to.include('Done: Warm-up').and.not.include(NOTE);
     } finally {
       mine.clean();
+    }
+  });
+
+  it('ends as usual if the code of the lab\'s earlier part has changed', () => {
+    const kit = new EditedKit();
+    try {
+      kit.type('npx flotilla test 7a --step 2');
+      kit.replace('reference/log.ts', /$/, '// An edit.\n');
+      expect(kit.type('npx flotilla test 7b --step 2')).to.include(NOTE);
+    } finally {
+      kit.remove();
     }
   });
 
