@@ -48,7 +48,7 @@ export function addCommands(program: Command, named?: string): void {
 
 /** Commander's `help` would take `--all` for the name of a command. Its `--help` ignores it. */
 export function translateHelpAll(words: readonly string[]): readonly string[] {
-  return words.join(' ') === 'help --all' ? ['--help', '--all'] : words;
+  return words[0] === 'help' && words[1] === '--all' ? ['--help', '--all'] : words;
 }
 
 function writeProgramHelp(program: Command, help: Help): string {

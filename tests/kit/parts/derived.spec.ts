@@ -4,7 +4,7 @@ import {Command} from 'commander';
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import {addCommands} from '../../../harness/cli/commands';
+import {addCommands, translateHelpAll} from '../../../harness/cli/commands';
 import {copiedCode, partsInCopy} from '../../../harness/instructor/handout/copied-code';
 import {editorSettings} from '../../../harness/instructor/handout/editor-settings';
 import {root} from '../../../harness/host/register.js';
@@ -123,6 +123,12 @@ describe('--help', () => {
     expect(groups[1]).to.match(/^instructors:\n[^]* {2}course new /);
     expect(groups[2]).to.match(/^maintainers:\n[^]* {2}bench /);
   });
+
+  for (const typed of ['help --all', 'help --all --plain']) {
+    it(`shows the full list after ${typed}`, () => {
+      expect(helpAfter(...translateHelpAll(typed.split(' ')))).to.include('For maintainers:');
+    });
+  }
 
   it('leaves no command out of the full list', () => {
     const program = new Command('flotilla');
