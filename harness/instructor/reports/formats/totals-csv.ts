@@ -135,6 +135,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
     ...grade.late.map(describeLateness),
     ...describeMissingLines(grade),
   ];
+  if (grade.excused && hasTotal(grade)) notes.push(`The total is out of ${grade.pointsMost}.`);
   const unmarked = columns.filter(name => columnPoints(grade, name) === undefined);
   if (unmarked.length > 0) notes.push(`No mark: ${unmarked.join(', ')}.`);
   if (slips.length > 0) notes.push('The grader could not finish, so points may be missing.');

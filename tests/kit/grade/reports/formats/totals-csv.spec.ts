@@ -152,6 +152,12 @@ describe('totals.csv', () => {
     });
   }
 
+  it('says what an excused student\'s total is out of', () => {
+    const [ada, kim] = rowsOf(madeGrade('ada'), madeGrade('kim', {excused: [2], pointsMost: 10}));
+    expect(kim!.note).to.equal('Excused: lab 2. The total is out of 10.');
+    expect(ada!.note).to.equal('');
+  });
+
   it('gives a refused submission no 0', () => {
     const rows = rowsOf({...REFUSED, quiz: {points: 0, pointsMost: 3}});
     expect(rows.map(pointsIn)).to.deep.equal([[]]);
