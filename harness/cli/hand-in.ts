@@ -58,7 +58,7 @@ export async function handInCommand(
   const file = zipFileNamed(options.out);
   // The kit's own default is the reference, which nobody should pack by accident.
   const subject = findSubject(options.subject ?? 'skeleton');
-  const {zip, texts, checksum, warnings} = packHandIn(subject);
+  const {zip, texts, checksum, checksumInGit, warnings} = packHandIn(subject);
   fs.writeFileSync(`${file}.part`, zip);
   rename(`${file}.part`, file);
   const languages: string[] = [];
@@ -66,11 +66,13 @@ export async function handInCommand(
     const line = languageLine(subject, lab);
     if (line !== undefined) languages.push(line, ...await versionWarnings(subject, lab));
   }
+  const ofGit = checksumInGit === checksum ? []
+    : [`If you hand in with git, it is ${checksumInGit}, because git changes Windows line ends.`];
   const shown = path.relative(process.cwd(), file);
   print(`Wrote ${shown} with ${counted(texts.size, 'file')}:`,
     ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),
-    ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`, '',
-    'Points on the public tests (the zip is ready, so you need not wait for them):');
+    ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`,
+    ...ofGit, '', 'Points on the public tests (the zip is ready, so you need not wait for them):');
   const notLoaded: ScenarioResult[] = [];
   const typeErrors = await countHomePoints(texts, labs, lab => {
     notLoaded.push(...lab.notLoaded ?? []);
@@ -87,7 +89,7 @@ export async function handInCommand(
   print(...describeLoadErrors(notLoaded, texts, look));
   if (!isCourseCopy()) return leave(EXIT.passed);
   print('', `Nothing has been sent. Upload ${shown} to your course.`,
-    `Your feedback will show the checksum ${checksum} if these files were graded.`);
+    `Your feedback will show the checksum ${checksum} if these files were graded.`, ...ofGit);
   await leave(EXIT.passed);
 }
 

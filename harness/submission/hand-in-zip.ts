@@ -22,6 +22,8 @@ export interface HandInZip {
   readonly zip: Buffer;
   readonly texts: GradedTexts;
   readonly checksum: string;
+  /** This checksum differs if a file has Windows line ends. */
+  readonly checksumInGit: string;
   readonly warnings: readonly string[];
 }
 
@@ -36,17 +38,30 @@ export function packHandIn(subject: Pick<Subject, 'name' | 'folder'>): HandInZip
   };
   refuseFor(refusal);
   if (!graded.some(({name}) => isFileOfLab(name))) refuseFor('none of the labs\' files is in it');
-  const texts = sortedByName(new Map(graded.map(({name, path: file}) =>
-    [name, gradedText(fs.readFileSync(file))])));
+  const saved = graded.map(({name, path: file}) => ({name, bytes: fs.readFileSync(file)}));
+  const texts = sortedByName(new Map(saved.map(({name, bytes}) => [name, gradedText(bytes)])));
   // A file may grow when it is converted to UTF-8.
   refuseFor(whyRefused([...texts].map(([name, text]) => ({name, bytes: text.length}))));
   const checksum = checksumOf(submissionDigest(texts));
+  const textsInGit =
+    new Map(saved.map(({name, bytes}) => [name, gradedText(asStoredByGit(bytes))]));
+  const checksumInGit = checksumOf(submissionDigest(sortedByName(textsInGit)));
   const files = new Map(graded.map(({name, modifiedMs}) =>
     [name, {bytes: texts.get(name)!, modifiedMs}]));
   const notes = new Map(newestReleaseNotes(subject.folder).map(name =>
     [name, fs.readFileSync(path.join(subject.folder, name))]));
   const zip = zipHandIn(files, notes, {checksum, kit: kitBuild()});
-  return {zip: Buffer.from(zip), texts, checksum, warnings: isCourseCopy() ? warnings : omissions};
+  return {
+    zip: Buffer.from(zip), texts, checksum, checksumInGit,
+    warnings: isCourseCopy() ? warnings : omissions,
+  };
+}
+
+/** The kit's .gitattributes turns CRLF into LF, except in a file that git takes for binary. */
+function asStoredByGit(saved: Buffer): Buffer {
+  const text = saved.toString('latin1');
+  const isBinary = /\0|\r(?!\n)/.test(text);
+  return isBinary ? saved : Buffer.from(text.replaceAll('\r\n', '\n'), 'latin1');
 }
 
 /** The name of this file tells the grader in which release the code was written. */

@@ -20,6 +20,21 @@ describe('flotilla hand-in', () => {
       [2, `flotilla: --out takes a name with .zip, not "${file}"\n`]);
   });
 
+  it('also prints the checksum that git will give to files with Windows line ends', () => {
+    const skeleton = copyOf('skeleton');
+    const listChecksums = (lineEnd: string): readonly string[] => {
+      fs.writeFileSync(path.join(skeleton.path, 'helpers.ts'), `export const FIRST = 1;${lineEnd}`);
+      const {out} = flotilla(['hand-in', '1', '--subject', skeleton.path, '--out', skeleton.path]);
+      return out.match(/\b[0-9a-f]{12}\b/g) ?? [];
+    };
+    const ofUnix = listChecksums('\n');
+    const ofWindows = listChecksums('\r\n');
+    skeleton.clean();
+    expect(ofUnix).to.have.length(1);
+    expect(ofWindows.slice(1)).to.deep.equal(ofUnix);
+    expect(ofWindows[0]).not.to.equal(ofUnix[0]);
+  });
+
   it('removes the copy that a stopped run has left, and keeps that of a running one', () => {
     const endedPid = spawnSync(process.execPath, ['--version']).pid;
     const copies = [endedPid, process.pid]
