@@ -15,15 +15,16 @@ import {
 } from '../grader/make-samples';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {recordWorksheet} from '../reports/formats/moodle-record';
-import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {newAct} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {NOT_IN_ROSTER} from '../journal/doubts';
 import {notesOnSharedAddresses, refuseContradictions} from '../people/contradictions';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from '../journal/hand-ins';
-import {journalsIn} from '../journal/journal';
+import {journalFile, journalsIn} from '../journal/journal';
+import {readActLines} from '../journal/journal-lines';
 import {isSampleRun} from '../journal/sample-runs';
+import {isReplacedWorksheet, REPLACED_WORKSHEET, worksheetIn} from '../journal/worksheets';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
@@ -111,7 +112,7 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} = choosePolicy(options, {isSample});
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
-  const sources = {folder, roster: options.roster, policy: asked};
+  const sources = {folder, roster: options.roster, policy: asked, classList: course?.classList ?? []};
   const {all, notes: ofFolder} = listFolder(named, sources, {course, pattern: fileNames});
   const only = onlyThose(all.submissions, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
@@ -131,19 +132,19 @@ export function setUp(
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
   const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
+  const {act, notes: ofWorksheet} = withDates(gradingAct(course?.shown ?? folder, labs, policy),
+    reporting, {submissions, policy, filter});
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
     ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
-    ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy),
+    ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofWorksheet,
   ];
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
     folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
     run: {
-      ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
-      act: withDates(gradingAct(course?.shown ?? folder, labs, policy), reporting.files.moodle,
-        {submissions, policy, filter}),
+      ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample, act,
       ...isSample ? sampleSettings(options, from.policyFile) : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...verdictsAsked(options), keepsCopies: true,
@@ -250,13 +251,16 @@ function gradingAct(download: string, labs: readonly Lab[], policy: Policy): Act
 }
 
 /** Adds the dates of Moodle's worksheet to a grading. They count in the lab that it is for. */
-function withDates(act: ActLine, given: MoodleWorksheet | undefined, {filter, ...use}: {
+function withDates(act: ActLine, {files: {moodle: given}, outFolder}: Reporting, {filter, ...use}: {
   submissions: readonly Submission[]; policy: Policy; filter: ForgottenFilter;
-}): ActLine {
-  if (given === undefined || act.type !== 'grade') return act;
+}): {readonly act: ActLine; readonly notes: readonly string[]} {
+  if (given === undefined || act.type !== 'grade') return {act, notes: []};
   const labs = given.lab === undefined ? act.labs : [given.lab];
   const worksheet = recordWorksheet(given, {...use, labs});
-  return filter.filterAct({...act, worksheet}) ?? act;
+  const dated = filter.filterAct({...act, worksheet}) ?? act;
+  const history = readActLines(journalFile(outFolder));
+  const isReplaced = isReplacedWorksheet(worksheetIn(dated) ?? worksheet, history);
+  return isReplaced ? {act, notes: [REPLACED_WORKSHEET]} : {act: dated, notes: []};
 }
 
 /** The samples go to a folder of their own if the results hold a real class. */

@@ -6,7 +6,11 @@
  * Read next: reports/formats/moodle-record.ts, which makes a record; points/moodle-dates.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
+import {undoneIds} from './acts';
 import type {ActLine, StudentReference} from './acts';
+
+export const REPLACED_WORKSHEET = 'These dates were read before, and a later worksheet has ' +
+  'replaced them. It still counts, unless you undo it';
 
 /** One row of a worksheet. All times are in ISO 8601. */
 export interface WorksheetEntry {
@@ -50,6 +54,14 @@ function listGiven(acts: readonly ActLine[], lab: number): readonly WorksheetRec
 
 export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefined {
   return act?.type === 'grade' || act?.type === 'worksheet' ? act.worksheet : undefined;
+}
+
+/** Such a record is left out, so that repeating a command takes back no later extension. */
+export function isReplacedWorksheet(record: WorksheetRecord, history: readonly ActLine[]): boolean {
+  const undone = undoneIds(history);
+  const acts = history.filter(({id}) => !undone.has(id));
+  const wasGiven = acts.some(act => isDeepStrictEqual(worksheetIn(act), record));
+  return wasGiven && isNewWorksheet(record, acts);
 }
 
 /** Returns false if the newest record of each of its labs says the same already. */

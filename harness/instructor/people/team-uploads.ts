@@ -20,6 +20,15 @@ export interface GradedCourse {
   readonly labs?: readonly number[];
 }
 
+/** True if a roster's line has only the name of a declared team, which no student has. */
+export function namesOnlyTeam(line: Member, classList: readonly Member[]): boolean {
+  const {id, email, name = line.name} = line.student ?? {};
+  if ((id ?? email) !== undefined) return false;
+  const teamNames = classList.flatMap(({teams = {}}) => Object.values(teams));
+  const isTeam = teamNames.some(team => groupKey(team) === groupKey(name));
+  return isTeam && findInClassLists([indexClassList(classList)], name) === undefined;
+}
+
 /** Returns a test that is true for a student whose team has one of these submissions. */
 export function makeTeamWorkTest(
   submissions: readonly Submission[], {classList = [], labs = []}: GradedCourse = {},

@@ -35,6 +35,8 @@ import {groupedBy} from '../../system/grouped-by';
 import {listedSections} from './listed-sections';
 import {GIVE_WORKSHEET, hasMoodleName} from './moodle-download';
 import {nameList} from './name-list';
+import {namesOnlyTeam} from './team-uploads';
+import type {GradedCourse} from './team-uploads';
 
 const UNDATED = 'No roster (submitted_at) says when these were handed in, so their files\' times ' +
   'decide who is late';
@@ -47,7 +49,7 @@ export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'abse
   readonly timeColumns?: Listed['timeColumns'];
 }
 
-export interface Sources {
+export interface Sources extends Pick<GradedCourse, 'classList'> {
   /** Where the submissions lie, and what a platform wrote beside them. */
   readonly folder: string;
   readonly roster: string | undefined;
@@ -55,7 +57,7 @@ export interface Sources {
 }
 
 export function whoIsWho(
-  submissions: readonly Submission[], {folder, roster, policy}: Sources,
+  submissions: readonly Submission[], {folder, roster, policy, classList = []}: Sources,
 ): WhoIsWho {
   const notes: string[] = [];
   const clock = CourseClock.of(policy);
@@ -67,7 +69,10 @@ export function whoIsWho(
     return {submissions: known, unknown: [], absent: [], elsewhere: [], notes};
   }
   const listed = withRoster(known, roster, clock);
-  return {...listed, notes: [...notes, ...listed.notes]};
+  const ofTeams = listed.absent.filter(line => namesOnlyTeam(line, classList));
+  notes.push(...listed.notes, ...naming(`${roster}: these lines were ignored, because they name ` +
+    'a team and no submission (correct the column "file")', ofTeams.map(({name}) => name)));
+  return {...listed, absent: listed.absent.filter(line => !ofTeams.includes(line)), notes};
 }
 
 /** Without due dates nobody is late, so that nobody is asked for the course's clock. */

@@ -256,6 +256,15 @@ describe('in a course on Canvas,', () => {
       expect(status()).to.match(/match no submission.*ashkleo_4120/);
     });
 
+    for (const [title, cell] of [['submitted_at', handedInOn(2)], ['excused', '1']]) {
+      it(`makes no student of a team's name with "${title}"`, async () => {
+        trial.write('course/pairs.csv', 'id,team\ns100,Pair 2\ns101,Pair 2\n');
+        trial.edit({teams: {1: 'pairs.csv'}});
+        await trial.grade(1, 'lab', roster(`file,${title}`, `pair 2,${cell}`));
+        expect(status()).to.include(': 5 students').and.match(/no submission.*: pair 2/);
+      });
+    }
+
     it('is doubted for a late time without LATE, until that is extended', async () => {
       await trial.grade(1, 'lab', roster('file,submitted_at', `moogben_4101,${handedInOn(3)}`));
       expect(status()).to.match(/does not mark their files LATE.*moogben_4101[^]*course extend/);

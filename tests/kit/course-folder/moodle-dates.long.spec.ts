@@ -1,8 +1,11 @@
 /** The dates of Moodle's grading worksheet count in a course, and its doubts stay listed. */
 import {expect} from 'chai';
+import fc from 'fast-check';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
-import {gradeCourse, mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
+import {
+  gradeCourse, mergeIntoCourse, reportCourse,
+} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {
@@ -54,11 +57,41 @@ function grade(
   return course.grade(1, 'download', {moodle});
 }
 
+function report(course: TrialCourse, rows: readonly SheetRow[]): Promise<string> {
+  const moodle = course.write('fresh.csv', worksheetText(rows));
+  return printedBy(() => reportCourse(course.open(), {labs: '1', moodle}));
+}
+
 function totals(course: TrialCourse, count: number): readonly (number | undefined)[] {
   const {grades} = currentGrades(course.open());
   return NAMES.slice(0, count).map((_, n) =>
     grades.find(one => studentsOf(one).some(({id}) => id === idOf(n)))?.total);
 }
+
+describe('any term with worksheets', () => {
+  const anyRow = fc.constantFrom<SheetRow>(LATE, extendedTo(1), extendedTo(3));
+  const anyCommand = fc.record({
+    give: fc.constantFrom(grade, report), rows: fc.array(anyRow, {minLength: 2, maxLength: 2}),
+  });
+
+  it('keeps its gradebook when an earlier grading or report is repeated', async () => {
+    const anyTerm = fc.array(anyCommand, {minLength: 2, maxLength: 3});
+    await fc.assert(fc.asyncProperty(anyTerm, async later => {
+      const commands = [{give: grade, rows: [LATE, LATE]}, ...later];
+      const course = new TrialCourse();
+      try {
+        for (const {give, rows} of commands) await give(course, rows);
+        const gradebook = course.gradebook();
+        for (const {give, rows} of commands) {
+          await give(course, rows);
+          expect(course.gradebook()).to.deep.equal(gradebook);
+        }
+      } finally {
+        course.remove();
+      }
+    }), {seed: 1, numRuns: 4, endOnFailure: true});
+  });
+});
 
 describe('Moodle\'s worksheet in a course', () => {
   let course: TrialCourse;
@@ -131,6 +164,17 @@ describe('Moodle\'s worksheet in a course', () => {
     await grade(course, [{}, extendedTo(3)]);
     expect(await grade(course, [{}, LATE])).to.include('lab 1: 10 -> 8');
     await printedBy(() => undoInCourse(course.open()));
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+  });
+
+  it('says that a later one still counts, and is taken again once that is undone', async () => {
+    await grade(course, [{}, LATE]);
+    await report(course, [{}, extendedTo(3)]);
+    expect(await grade(course, [{}, LATE])).to.include('a later worksheet has replaced them');
+    expect(await report(course, [{}, LATE])).to.include('a later worksheet has replaced them');
+    await printedBy(() => undoInCourse(course.open()));
+    expect(totals(course, 2)).to.deep.equal([10, 8]);
+    await report(course, [{}, extendedTo(3)]);
     expect(totals(course, 2)).to.deep.equal([10, 10]);
   });
 

@@ -101,6 +101,10 @@ export function withRoster(
   const unknown = omitted.filter(({student}) =>
     timeColumns.length === 0 || namesStudents && student?.canvasId === undefined);
   const without = [...entries.values()].filter(entry => !used.has(entry));
+  // A line with only a time may be meant for a submission that seems left out, so it adds nobody.
+  const mayMisspell = omitted.length > unknown.length;
+  const ofStudents = without.filter(({student, excused, submittedAt, submittedAtByLab}) =>
+    !mayMisspell || (student ?? excused) || !(submittedAt ?? submittedAtByLab));
   const isHere = presenceTest(listed);
   const about = ({name, student, students, excused}: Entry): Absent => ({
     name: stemOf(name), ...definedFields({student, students, excused}),
@@ -108,13 +112,13 @@ export function withRoster(
   return {
     submissions: listed, unknown: unknown.map(({name}) => name), timeColumns,
     missing: without.map(({name}) => name),
-    absent: without.filter(entry => !isHere(entry)).map(about),
+    absent: ofStudents.filter(entry => !isHere(entry)).map(about),
     elsewhere: [...without.filter(isHere).map(about), ...found.flatMap(listOwnExcuses)],
     notes: [
       ...table.notes, ...notes, ...notesOnSeveral(roster, listed),
       ...notesOnSecondNames(roster, without, listed),
       ...found.flatMap(own => notesOnTwoTimes(own, roster)),
-      ...omitted.length > unknown.length ? notesOnUnusedTimes(roster, without) : [],
+      ...mayMisspell ? notesOnUnusedTimes(roster, without) : [],
     ],
   };
 }

@@ -35,6 +35,12 @@ describe('a roster', () => {
     expect(missing).to.deep.equal(['max']);
   });
 
+  it('makes no student of a time that may be meant for another submission', () => {
+    const {absent, notes} = listed('file,submitted_at\nkimm,2026-11-01T10:00Z\nmax,\n');
+    expect(absent).to.deep.equal([{name: 'max'}]);
+    expect(notes.join()).to.match(/match no submission.*kimm/);
+  });
+
   it('may come from a spreadsheet: semicolons, a byte order mark, Windows line ends', () => {
     const {submissions} = listed('\ufeffsubmission;name\r\nkim;Kim Ärö\r\n\r\n');
     expect(submissions[0]?.student).to.deep.equal({name: 'Kim Ärö'});
