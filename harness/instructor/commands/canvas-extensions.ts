@@ -9,13 +9,13 @@
 import {checksumOf} from '../../submission/checksum';
 import {versionsOf} from '../journal/versions';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, doubtCode, HOW_TO_CONFIRM, withCode} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import {lastMomentMs} from '../points/due-day';
 import type {Grade} from '../points/grade';
 import {lateRuleInWords} from '../points/late-rule';
 import {momentInWords} from '../points/lateness';
 import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter} from '../reports/matters';
+import {listingMatter, unlessConfirmed} from '../reports/matters';
 
 const MINUTE_MS = 60_000;
 
@@ -25,10 +25,9 @@ export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[
     const submittedAt = findUnmarkedLateTime(grade, lab, classGrades);
     if (submittedAt === undefined) return [];
     const {submission} = grade;
-    const code = doubtCode(grade, ['late without LATE', lab, submittedAt]);
-    if (code === undefined) return [];
-    const facts = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
-    return {shown: withCode(facts, code, classGrades), submission, labs: [lab]};
+    const shown = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
+    const doubt = {kind: 'late without LATE', facts: [submittedAt]};
+    return unlessConfirmed({shown, submission, labs: [lab]}, doubt, classGrades);
   }));
   const remedy = canConfirm(classGrades)
     ? `Repeat each extension with course extend. If the work was late, run: ${HOW_TO_CONFIRM}`

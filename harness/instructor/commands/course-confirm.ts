@@ -70,9 +70,9 @@ function listLines(
   code: string, matters: readonly Matter[], grades: ClassGrades,
 ): readonly AdjustLine[] {
   const finder = new StudentFinder(grades.people);
-  const items = matters.flatMap(matter => findItems(code, matter, grades));
+  const items = matters.flatMap(matter => findItems(code, matter));
   const lines = items.flatMap(({submission, labs}) => {
-    const grade = grades.grades.find(one => one.submission === submission);
+    const grade = findHolder({code, submission, labs}, grades);
     if (grade === undefined) return [];
     const points = {lab: chooseLab(grade, labs, grades), points: 0, reason: confirmationText(code)};
     return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
@@ -82,14 +82,18 @@ function listLines(
     'An item gets a new code when its facts change. For today\'s codes, run: course status');
 }
 
-function findItems(code: string, matter: Matter, {grades}: ClassGrades): readonly CodedItem[] {
+function findItems(code: string, matter: Matter): readonly CodedItem[] {
   const {codedItems = [], text, labs} = matter;
   const isOfWhole = matter.code === code ||
     /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
-  if (!isOfWhole) return codedItems.filter(item => item.code === code);
-  // Any student can hold the confirmation of a whole matter.
-  const holder = grades.find(grade => grade.labs.some(({lab}) => labs?.includes(lab) ?? true));
-  return [holder ?? grades[0] ?? []].flat().map(({submission}) => ({code, submission, labs}));
+  if (isOfWhole) return [{code, submission: undefined, labs}];
+  return codedItems.filter(item => item.code === code);
+}
+
+/** Any student can hold the confirmation of an item without a submission. */
+function findHolder({submission, labs}: CodedItem, {grades}: ClassGrades): Grade | undefined {
+  if (submission !== undefined) return grades.find(grade => grade.submission === submission);
+  return grades.find(grade => grade.labs.some(({lab}) => labs?.includes(lab) ?? true)) ?? grades[0];
 }
 
 /** A code counts in any lab, but a comment needs one. */

@@ -7,9 +7,7 @@ import {settledPoints, studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {
-  adviseConfirming, canConfirm, doubtCode, HOW_TO_CONFIRM, withCode,
-} from '../points/confirmations';
+import {adviseConfirming, canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
@@ -23,7 +21,8 @@ import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, confirmableByText, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
+  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
+  unlessConfirmed,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {hasDoubledAdjustment} from '../marking/outdated-marks';
@@ -58,7 +57,7 @@ function notesOnEndings({people}: ClassGrades, names?: ReadonlySet<string>): rea
 
 export function findClassMatters(grades: ClassGrades): readonly Matter[] {
   return [
-    ...findListMatters(grades), ...confirmableByText(findUnsureMatches(grades), grades),
+    ...findListMatters(grades), ...findUnsureMatches(grades),
     ...asHarmless(findRestoredIds(grades)),
     ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
       'students or sections in course.json',
@@ -147,12 +146,14 @@ export function findTimeMatters(
     const guess =
       hasExtension ? 'their extension was assumed to cover it' : 'the least lateness was assumed';
     const late = `late by an unknown time${hasExtension ? ', with an extension' : ''}`;
-    const items = own.map(({grade: {submission}, lab}) =>
-      ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
+    const items = own.map(({grade: {submission, labs}, lab}) => ({
+      shown: `${submission} (lab ${lab})`, submission, labs: [lab],
+      facts: [hasExtension, labs.find(graded => graded.lab === lab)?.checksum],
+    }));
     const what = `Canvas marks these late but gives no time, so ${guess} (to give the times, ` +
       `${canConfirm(grades) ? 'repeat course grade' : 'grade again'} with --roster or --at)`;
-    return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`],
-      IN_TEXT);
+    const words = [`submission is ${late}`, `submissions are ${late}`] as const;
+    return confirmableByLab('unknown time', items, {what, words}, grades);
   });
 }
 
@@ -163,11 +164,9 @@ export function findOutranked(classGrades: ClassGrades): readonly Matter[] {
     const newest = handIns.at(-1);
     const penalty = grade.late.find(late => late.lab === lab)?.points ?? 0;
     if (newest === undefined || newest.isCounted || newest.points <= points - penalty) return [];
-    const code = doubtCode(grade, ['outranked', lab, newest.submittedAt, newest.points]);
-    if (code === undefined) return [];
-    const {submission} = grade;
-    const shown = withCode(`${submission} (lab ${lab})`, code, classGrades);
-    return {shown, submission, labs: [lab]};
+    const item = {shown: `${grade.submission} (lab ${lab})`, submission: grade.submission};
+    const doubt = {kind: 'outranked', facts: [newest.submittedAt, newest.points]};
+    return unlessConfirmed({...item, labs: [lab]}, doubt, classGrades);
   }));
   const what = 'An earlier submission counts, although the newest one would earn more on time ' +
     `(--at corrects a time${adviseConfirming('if the times are right,', classGrades)})`;
@@ -215,13 +214,11 @@ function withDoubledOnly(classGrades: ClassGrades): ClassGrades {
   return {...classGrades, grades};
 }
 
-export function findOverriddenAdjustments({grades}: ClassGrades): readonly Matter[] {
-  const fixed = grades.filter(({override}) => override !== undefined);
-  const items = fixed.flatMap(grade => {
-    const {submission, adjustments = [], columns = []} = grade;
+export function findOverriddenAdjustments(grades: ClassGrades): readonly Matter[] {
+  const items = grades.grades.flatMap(({submission, override, adjustments = [], columns = []}) => {
     const hidden = [...adjustments, ...columns].map(({points}) => points).filter(Boolean);
-    const code = hidden.length === 0 ? undefined : doubtCode(grade, ['override', hidden.sort()]);
-    return code === undefined ? [] : {shown: `${submission} [${code}]`, submission};
+    if (override === undefined || hidden.length === 0) return [];
+    return unlessConfirmed({submission}, {kind: 'override', facts: [hidden.sort()]}, grades);
   });
   return listingMatter('An override in course.json keeps the total, despite points by hand ' +
     `(remove one of the two, or if that is right, run ${HOW_TO_CONFIRM})`, items,
@@ -257,15 +254,17 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
     handIn.assignment.some(lab => !people.isWithdrawn(handIn, lab)));
   const {byName, carriedOver} = findSuggestions(grades, standing);
   const gradesByPerson = mapGradesByPerson(grades);
-  const describe = (handIn: HandIn): MatterItem => describeHandIn(handIn, grades, gradesByPerson);
+  const describe = (handIn: HandIn, shown = handIn.submission) =>
+    ({...describeHandIn(handIn, grades, gradesByPerson), shown, facts: [shown]});
   const matches = byName.map(({handIn, students}) =>
-    ({...describe(handIn), shown: `${handIn.submission} as ${students}`}));
+    describe(handIn, `${handIn.submission} as ${students}`));
+  const list = (match: string, how: string, items: typeof matches): readonly Matter[] => {
+    const words = [`submission was matched ${how}`, `submissions were matched ${how}`] as const;
+    return confirmableByLab(how, items, {what: withRemedy(match, grades), words}, grades);
+  };
   return [
-    ...listingMatter(withRemedy(BY_NAME, grades), matches,
-      ['submission was matched by name alone', 'submissions were matched by name alone'], IN_TEXT),
-    ...listingMatter(withRemedy(CARRIED_OVER, grades), carriedOver.map(describe),
-      ['submission was matched by another lab', 'submissions were matched by another lab'],
-      IN_TEXT),
+    ...list(BY_NAME, 'by name alone', matches),
+    ...list(CARRIED_OVER, 'by another lab', carriedOver.map(handIn => describe(handIn))),
   ];
 }
 

@@ -24,11 +24,13 @@ import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
-import {confirmableByText, IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
+import {
+  formerWords, IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
+} from '../reports/matters';
 import type {Setup} from './grade-setup';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
@@ -142,8 +144,11 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
       `Correct the download${lists} and grade it again, or grade a newer download`)
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
+    const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
+      matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
+        {kind, facts: [labs, source, notes], former: formerWords(matter)}, grades));
     return [
-      ...confirmableByText([...overruled, ...warned].map(ofLabs), grades),
+      ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
       ...findLeftBehind(act, finding, grades).map(ofLabs),
     ];
   });
@@ -219,11 +224,10 @@ function findLeftBehind(
   const present = new Set(listPresent(findRun(act, grades), grades));
   const absent = grades.grades
     .filter(grade => !grades.rowOf(grade)?.people.some(person => present.has(person)));
-  const items = absent.flatMap(grade => grade.labs.flatMap(({lab, checksum = ''}) => {
-    if (!act.labs.includes(lab) || !checksums.includes(checksum)) return [];
-    const {submission} = grade;
-    const code = doubtCode(grade, ['left behind', checksum]);
-    return code === undefined ? [] : {submission, shown: `${submission} [${code}]`};
+  const items = absent.flatMap(({submission, labs}) => [...new Set(checksums)].flatMap(checksum => {
+    const left = labs.find(own => own.checksum === checksum && act.labs.includes(own.lab));
+    const doubt = {kind: 'left behind', facts: [checksum]};
+    return left === undefined ? [] : unlessConfirmed({submission, labs: [left.lab]}, doubt, grades);
   }));
   return listingMatter(
     `Not in ${act.source}, but an earlier submission still counts (course withdraw takes it ` +

@@ -10,12 +10,14 @@ import {LabAttempts} from '../grader/lacking-attempts';
 import type {HandIn} from '../journal/hand-ins';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM, doubtCode, withCode} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
+import {
+  IN_TEXT, joinedMatter, listingMatter, listShown, summarizeItems, unlessConfirmed,
+} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {listGradings} from './download-findings';
 import type {GradingAct} from './download-findings';
@@ -61,27 +63,23 @@ export function findDownloadGaps(
 }
 
 function listUnconfirmed({grade, lab, line}: Gap, grades: ClassGrades): readonly MatterItem[] {
-  const {submission} = grade;
-  const code = doubtCode(grade, ['gap', lab, line.digest, dueDateOf(grade, lab, grades)]);
-  if (code === undefined) return [];
-  return [{submission, labs: [lab], shown: withCode(submission, code, grades)}];
+  const doubt = {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]};
+  return unlessConfirmed({submission: grade.submission, labs: [lab]}, doubt, grades);
 }
 
 export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
-  const doubts = listStudentLabs(grades).flatMap(({grade, lab, attempts}) =>
-    attempts.listDoubts().flatMap(doubt => {
-      const code = doubtCode(grade, ['push', doubt]);
-      if (code === undefined) return [];
-      const {submission} = grade;
-      const text = withCode(oneLine(`${submission}: ${doubt}`), code, grades);
-      return {lab, text, item: {code, submission, labs: [lab]}};
-    }));
-  const labs = [...new Set(doubts.map(({lab}) => lab))].sort((a, b) => a - b);
-  const texts = [...new Set(doubts.map(({text}) => text))];
+  const pushes = listStudentLabs(grades).flatMap(({grade: {submission}, lab, attempts}) =>
+    attempts.listDoubts().map(why => ({submission, lab, why})));
+  // One push may count for several labs.
+  const byText = groupedBy(pushes, ({submission, why}) => oneLine(`${submission}: ${why}`));
+  const items = [...byText].flatMap(([shown, own]) => {
+    const item = {shown, submission: own[0]!.submission, labs: own.map(({lab}) => lab)};
+    return unlessConfirmed(item, {kind: 'push', facts: [own[0]!.why]}, grades);
+  });
+  const {labs = [], codedItems = []} = summarizeItems(items, ['push', 'pushes']);
   let remedy = 'Correct or delete such a push in the download, and grade that again';
   if (canConfirm(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
-  const codedItems = doubts.map(({item}) => item);
-  return joinedMatter(texts, 'pushes', IN_TEXT)
+  return joinedMatter(listShown(items), 'pushes', IN_TEXT)
     .map(matter => ({...matter, labs, codedItems, text: `${matter.text}. ${remedy}`}));
 }
 

@@ -81,10 +81,10 @@ function notesOnTwofoldNames(
 ): readonly string[] {
   const items = (extras?.twofold[kind] ?? []).map(({name, meaning}) => `${name} as the ${meaning}`);
   if (items.length === 0) return [];
-  const facts = ['twofold', kind, items.toSorted()];
-  if (grades.some(grade => doubtCode(grade, facts) === undefined)) return [];
+  const code = doubtCode({kind: 'twofold', facts: [kind, items.toSorted()]}, grades);
+  if (code === undefined) return [];
   const confirm = path.basename(policyFile) !== COURSE_FILE ? ''
-    : `; if all are right, run ${HOW_TO_CONFIRM.replace('CODE', doubtCode({}, facts)!)}`;
+    : `; if all are right, run ${HOW_TO_CONFIRM.replace('CODE', code)}`;
   return naming(`In ${file}, a word names both a student and a submission, so its column decided ` +
     `(write "SUBMISSION / ID" for each student whom you mean${confirm})`, items);
 }

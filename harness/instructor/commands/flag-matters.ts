@@ -12,12 +12,15 @@ import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import type {Matter} from '../reports/formats/report-maker';
 import {FLAG_REMEDIES, flagCode, flagsOf, flagTitle} from '../reports/html/flags';
+import {makeTeamFinder} from '../reports/matters';
 
 const REASON_WIDTH = 100;
 
 export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
-  const flagged = grades.grades.flatMap(grade => flagsOf(grade, findMarkedLabs(grades, grade))
-    .map(flag => ({...flag, submission: grade.submission, code: flagCode(grade, flag)})));
+  const teams = makeTeamFinder(grades);
+  const flagged = grades.grades.flatMap(grade =>
+    flagsOf(grade, findMarkedLabs(grades, grade), teams)
+      .map(flag => ({...flag, submission: grade.submission, code: flagCode(grade, flag, teams)})));
   return [...groupedBy(flagged, flagTitle)].map(([title, own]) => {
     const first = own[0]!;
     const {kind, labs} = first;

@@ -8,13 +8,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
-import {classDoubtCode, hasConfirmed} from '../points/confirmations';
+import {doubtCode, hasConfirmed, identifyPeople} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {findTeam, formerWords, IN_TEXT, listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
 import {areReportsBehind} from '../reports/report-stamp';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
@@ -73,10 +73,18 @@ function describeLostZip(labs: readonly number[]): Matter {
 }
 
 /** Staff may have settled these on the platform, where the kit cannot see it. */
-function withoutConfirmed(matters: readonly Matter[], {grades}: ClassGrades): readonly Matter[] {
+function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
   return matters.flatMap(({facts = [], ...matter}) => {
     if (matter.code !== undefined) return matter;
-    const code = classDoubtCode(grades, [matter.text, matter.labs, matter.submissions, ...facts]);
+    const {text, labs, submissions = []} = matter;
+    const names = submissions.flat();
+    const team = names.flatMap(submission => findTeam({submission}, grades));
+    // The numbers in these texts are facts, but the names of rows are not.
+    const words = names.reduce((rest, name) => rest.replace(name, ''), text);
+    const code = doubtCode({
+      kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
+      former: [...formerWords(matter), ...facts],
+    }, grades.grades);
     return code === undefined ? [] : {...matter, code};
   });
 }

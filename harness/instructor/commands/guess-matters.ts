@@ -9,17 +9,16 @@ import {countOf} from '../../report/markup';
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming, doubtCode, withCode} from '../points/confirmations';
+import {adviseConfirming} from '../points/confirmations';
 import {findDoubtfulTimes} from '../points/doubtful-times';
 import type {DoubtfulTime} from '../points/doubtful-times';
 import {findRepeatedNames, JsonMistake} from '../points/json-text';
 import {findLateInputs} from '../points/late-inputs';
-import {findLateSplits} from '../points/late-splits';
 import {momentInWords} from '../points/lateness';
 import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findPartnerMatters} from './partner-matters';
 import {findLoneSections} from './section-matters';
@@ -28,20 +27,10 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
-    ...findLateInputMatters(grades), ...findLateSplitMatters(grades),
+    ...findLateInputMatters(grades),
     ...findMissingLab7Matters(grades), ...findSuppliedWorkMatters(grades),
     ...findPartnerMatters(grades),
   ];
-}
-
-/** Returns no item once staff have confirmed these facts. */
-function unlessConfirmed(
-  item: MatterItem, facts: readonly unknown[], grades: ClassGrades,
-): readonly MatterItem[] {
-  const grade = grades.grades.find(({submission}) => submission === item.submission);
-  if (grade === undefined) return [item];
-  const code = doubtCode(grade, facts);
-  return code === undefined ? [] : [{...item, shown: withCode(item.shown!, code, grades)}];
 }
 
 function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
@@ -50,7 +39,8 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
     times.filter(time => time.doubt === doubt).flatMap(({submission, lab, submittedAt}) => {
       const shown = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
       const item = {shown, submission, labs: [lab]};
-      return doubt === 'reused' ? item : unlessConfirmed(item, [doubt, lab, submittedAt], grades);
+      if (doubt === 'reused') return item;
+      return unlessConfirmed(item, {kind: doubt, facts: [submittedAt]}, grades);
     });
   const ifRight = adviseConfirming('if they are right,', grades);
   return [
@@ -74,19 +64,10 @@ function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
   ['submission may have late work for free', 'submissions may have late work for free'], IN_TEXT);
 }
 
-function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
-  const items = findLateSplits(grades).flatMap(({submission, lost}) =>
-    unlessConfirmed({shown: `${submission} (${lost.join(', ')})`, submission}, lost, grades));
-  return listingMatter('Late work has split a group, so these students do not share what their ' +
-    'partner has (if it was meant for both, give it to each, or withdraw the late work' +
-    `${adviseConfirming('otherwise', grades)})`, items,
-  ['student lacks what a former partner has', 'students lack what a former partner has'], IN_TEXT);
-}
-
 function findMissingLab7Matters(grades: ClassGrades): readonly Matter[] {
   const items = findMissingLab7(grades).flatMap(({submission, lab, checksum, fact}) => {
     const item = {shown: `${submission} (lab ${lab}, ${fact})`, submission, labs: [lab]};
-    return unlessConfirmed(item, ['without lab 7', lab, checksum], grades);
+    return unlessConfirmed(item, {kind: 'without lab 7', facts: [checksum]}, grades);
   });
   return listingMatter('The policy counts lab 7, but these submissions lack it, so tests with ' +
     'snapshots may fail correct work and call it unsafe (if the students\' copy has no lab 7, ' +

@@ -195,8 +195,8 @@ class WorksheetCheck {
     const ofLab = {...matter, labs: [this.lab]};
     if (!canConfirm(this.grades)) return [ofLab];
     const remedy = `${matter.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
-    const allFacts = ['moodle', this.lab, ...facts];
-    return confirmableMatter({...ofLab, remedy}, allFacts, this.grades.grades);
+    const doubt = {kind: 'moodle', lab: this.lab, facts};
+    return confirmableMatter({...ofLab, remedy}, doubt, this.grades.grades);
   }
 
   private howToExtend(): string {

@@ -15,8 +15,7 @@ import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, asRepeated, confirmableByText, IN_TEXT, joinedMatter, listingMatter,
-  offerConfirmation, summarizeItems,
+  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, offerConfirmation, summarizeItems,
 } from '../reports/matters';
 import {findCanvasExtensions} from './canvas-extensions';
 import {findOutranked, findTimeMatters} from './course-notes';
@@ -30,7 +29,7 @@ export function findCommonMatters(findings: Findings, grades: ClassGrades): read
   return [
     ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
     ...findResultMatters(grades), ...findDoubtfulPushes(grades),
-    ...confirmableByText(findTimeMatters(grades), grades), ...findOutranked(grades),
+    ...findTimeMatters(grades), ...findOutranked(grades),
   ];
 }
 
@@ -72,7 +71,7 @@ function findLateByFiles(classGrades: ClassGrades): readonly Matter[] {
     const text = `${notesOnLost(own, {isOfMoodle}).join(' ')} in lab ${lab}`;
     const work = [...new Set(own.map(grade => identifyLateWork(grade, lab)))].sort();
     const matter = {text, remedy: IN_TEXT, ...gist};
-    return offerConfirmation(matter, ['file times', lab, work], classGrades);
+    return offerConfirmation(matter, {kind: 'file times', lab, facts: [work]}, classGrades);
   });
 }
 
@@ -95,7 +94,7 @@ function findDaysSpentByFiles(classGrades: ClassGrades): readonly Matter[] {
       'submissions used free time by the times of files',
     ] as const;
     return listingMatter(what, own, words, IN_TEXT)
-      .flatMap(matter => offerConfirmation(matter, ['free time', lab, work], classGrades));
+      .flatMap(matter => offerConfirmation(matter, {kind: 'free time', lab, facts: [work]}, classGrades));
   });
 }
 
@@ -126,5 +125,6 @@ function findExtraMatters(grades: ClassGrades): readonly Matter[] {
     `Correct or complete that list, and ${again}`);
   if (notes.every(isAboutEmptyList)) return asHarmless(matters);
   // A line that matches nobody may be that of a student who has left.
-  return matters.flatMap(matter => offerConfirmation(matter, ['lists', notes], grades));
+  const doubt = {kind: 'lists', facts: [notes]};
+  return matters.flatMap(matter => offerConfirmation(matter, doubt, grades));
 }

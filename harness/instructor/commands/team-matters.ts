@@ -16,11 +16,11 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {HOW_TO_CONFIRM, identifyPeople} from '../points/confirmations';
 import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import {describeHandIn, mapGradesByPerson} from './course-notes';
 
 /** @param moves the lines about the points that the edit moves. */
@@ -73,13 +73,14 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
   if (changes.length === 0) return [];
   const gradesByPerson = mapGradesByPerson(grades);
   const items = [...groupedBy(changes, ({lab}) => lab)].flatMap(([lab, own]) => {
-    const shown = [...new Set(own.map(describeChange))];
-    const concerned = own.flatMap(({before, after}) => [...before, ...after])
-      .flatMap(person => gradesByPerson.get(person) ?? []);
-    const codes = concerned.map(grade => doubtCode(grade, ['owners', shown]));
-    if (codes.length === 0 || codes.includes(undefined)) return [];
-    const {submission} = concerned[0]!;
-    return shown.map(text => ({shown: `${text} [${codes[0]}]`, submission, labs: [lab]}));
+    const former = ['owners', [...new Set(own.map(describeChange))]];
+    return own.flatMap(change => {
+      const people = [...new Set([...change.before, ...change.after])];
+      if (!people.some(person => gradesByPerson.has(person))) return [];
+      const owners = [change.before, change.after].map(team => identifyPeople(team, grades));
+      const doubt = {kind: 'owners', people, facts: [change.submission, owners], former};
+      return unlessConfirmed({shown: describeChange(change), labs: [lab]}, doubt, grades);
+    });
   });
   return listingMatter('Graded with other teams than this course declares (correct the file of ' +
     `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,

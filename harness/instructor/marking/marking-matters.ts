@@ -10,7 +10,7 @@ import {isFromAdjust, namedStudents} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
-import {classDoubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
@@ -18,7 +18,7 @@ import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
+import {asRepeated, IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
@@ -80,11 +80,10 @@ export function findUnmarked(grades: ClassGrades): readonly Matter[] {
 function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const items = findLackingMembers(grades, lab).flatMap(({member: {grade, label}, entries}) => {
     const ids = entries.map(({id}) => id).sort();
-    const code = classDoubtCode(grades.grades, ['lacking', label, ...ids]);
-    if (code === undefined) return [];
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
-    const shown = oneLine(`${label} (${[...lacking].join('; ')}) [${code}]`, Infinity);
-    return {shown, submission: grade.submission, labs: [lab]};
+    const shown = oneLine(`${label} (${[...lacking].join('; ')})`, Infinity);
+    const doubt = {kind: 'lacking', facts: [label, ...ids]};
+    return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
   });
   return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
     `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
@@ -106,7 +105,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
   const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
-  const code = classDoubtCode(grades.grades, ['unmarked', lab, ...work]);
+  const code = doubtCode({kind: 'unmarked', lab, facts: work}, grades.grades);
   if (code === undefined) return [];
   const verb = unmarked.length === 1 ? 'is' : 'are';
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;

@@ -3,14 +3,26 @@
  *
  * Such a doubt has a code, which `course confirm` puts into a comment. A code also counts in the
  * reason of an adjustment.
- * Promises: pure. The code changes with the facts, so a new doubt is listed again.
- * Read next: commands/course-matters.ts; reports/html/flags.ts.
+ * Promises: pure. The code changes with the doubt's identity, and never with its wording.
+ * Read next: reports/matters.ts; reports/html/flags.ts.
  */
 import crypto from 'node:crypto';
+import type {Person} from '../people/register';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
 
-type StaffTexts = Pick<Grade, 'adjustments' | 'comments'>;
+type StaffTexts = Pick<Grade, 'adjustments'> & {readonly comments?: readonly {text: string}[]};
+
+/** A doubt's identity. It has no name of a row, because that changes with later labs. */
+export interface Doubt {
+  readonly kind: string;
+  /** A doubt about the whole class has none. */
+  readonly people?: readonly string[];
+  readonly lab?: number | undefined;
+  readonly facts: readonly unknown[];
+  /** Version 0.9.0 hashed this. The default is the kind and the facts, with or without the lab. */
+  readonly former?: readonly unknown[];
+}
 
 export const HOW_TO_CONFIRM = 'course confirm CODE';
 
@@ -24,11 +36,6 @@ export function canConfirm({journal}: Pick<ClassGrades, 'journal'>): boolean {
 /** Ends a remedy with words such as '; otherwise run course confirm CODE', but only in a course. */
 export function adviseConfirming(condition: string, grades: ClassGrades): string {
   return canConfirm(grades) ? `; ${condition} run ${HOW_TO_CONFIRM}` : '';
-}
-
-/** Results without a course show no code, because no command takes it. */
-export function withCode(text: string, code: string, grades: ClassGrades): string {
-  return canConfirm(grades) ? `${text} [${code}]` : text;
 }
 
 export function confirmationText(code: string): string {
@@ -46,10 +53,17 @@ export function withoutConfirmations(text: string): string {
   return text.replace(CONFIRMATION, '').trimEnd();
 }
 
-/** Returns the code of a doubt, or undefined once staff have confirmed it. */
-export function doubtCode(grade: StaffTexts, facts: readonly unknown[]): string | undefined {
-  const code = crypto.createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 6);
-  return hasConfirmed(grade, code) ? undefined : code;
+/** Returns the code of a doubt, or undefined once the texts of any holder confirm it. */
+export function doubtCode(doubt: Doubt, holders: readonly StaffTexts[]): string | undefined {
+  const {kind, people = [], lab, facts, former} = doubt;
+  const code = hashCode([kind, people.toSorted(), lab, facts]);
+  const formerFacts = former ? [former] : [[kind, ...facts], [kind, lab, ...facts]];
+  const codes = [code, ...formerFacts.map(hashCode)];
+  return holders.some(holder => codes.some(one => hasConfirmed(holder, one))) ? undefined : code;
+}
+
+function hashCode(values: readonly unknown[]): string {
+  return crypto.createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 6);
 }
 
 export function hasConfirmed({adjustments = [], comments = []}: StaffTexts, code: string): boolean {
@@ -57,12 +71,8 @@ export function hasConfirmed({adjustments = [], comments = []}: StaffTexts, code
   return texts.some(text => text.includes(code));
 }
 
-/** Returns the code of a doubt about the whole class, or undefined once any student has it. */
-export function classDoubtCode(
-  grades: readonly Grade[], facts: readonly unknown[],
-): string | undefined {
-  return doubtCode({
-    adjustments: grades.flatMap(({adjustments = []}) => adjustments),
-    comments: grades.flatMap(({comments = []}) => comments),
-  }, facts);
+/** A student whom no list knows goes by the name of their first submission. */
+export function identifyPeople(team: readonly Person[], {people}: ClassGrades): readonly string[] {
+  return team.map(person => person.student?.id ?? person.student?.email ??
+    people.everybody.get(person)?.at(-1) ?? '');
 }

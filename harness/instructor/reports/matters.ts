@@ -5,22 +5,30 @@
  */
 import {countOf} from '../../report/markup';
 import {nameList} from '../people/name-list';
+import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, classDoubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, doubtCode, HOW_TO_CONFIRM, identifyPeople} from '../points/confirmations';
+import type {Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
-import type {CodedItem, Matter, MatterGist} from './formats/report-maker';
+import {teamIn} from '../points/reach';
+import type {Matter, MatterGist, ReportContext} from './formats/report-maker';
 
 /** The words after the count in a headline: ['submission is late', 'submissions are late']. */
 export type CountedWords = readonly [singular: string, plural: string];
 
 /** One of the things that a matter lists. */
 export interface MatterItem {
-  /** The default is the submission's name. An item's code follows in brackets: 'ada [4be07a]'. */
+  /** The default is the submission's name. */
   readonly shown?: string;
   readonly submission?: string | undefined;
   /** The default is all labs. */
   readonly labs?: readonly number[];
+  /** Lists show it in brackets: 'ada [4be07a]'. */
+  readonly code?: string;
 }
+
+/** Its lab is the item's first one. By default its people are the item's team in that lab. */
+type ItemDoubt = Omit<Doubt, 'people' | 'lab'> & {readonly people?: readonly Person[]};
 
 /** The remedy of a matter whose text already says what to do. */
 export const IN_TEXT = undefined;
@@ -28,15 +36,14 @@ export const IN_TEXT = undefined;
 /** Lists say this of a harmless matter. */
 export const NO_OBSTACLE = 'puts no grade in doubt';
 
-const ITEM_CODE = /\[([0-9a-f]{6})\]/;
-
 export function summarizeItems(
   items: readonly MatterItem[], words: CountedWords,
 ): Omit<MatterGist, 'remedy'> {
   const submissions = [...new Set(items.flatMap(({submission}) => submission ?? []))];
   const labs = [...new Set(items.flatMap(item => item.labs ?? []))].sort((a, b) => a - b);
   const isOfLabs = items.every(item => item.labs !== undefined) && labs.length > 0;
-  const codedItems = items.flatMap(readCode);
+  const codedItems = items.flatMap(({code, submission, labs: own}) =>
+    (code === undefined ? [] : {code, submission, labs: own}));
   return {
     headline: countOf(listShown(items).length, ...words),
     ...isOfLabs ? {labs} : {},
@@ -45,20 +52,42 @@ export function summarizeItems(
   };
 }
 
-function readCode({shown = '', submission, labs}: MatterItem): readonly CodedItem[] {
-  const [, code] = ITEM_CODE.exec(shown) ?? [];
-  return code === undefined || submission === undefined ? [] : [{code, submission, labs}];
+/** Gives an item its code, and returns no item once staff have confirmed it. */
+export function unlessConfirmed(
+  item: MatterItem, doubt: ItemDoubt, grades: ClassGrades,
+): readonly MatterItem[] {
+  const lab = item.labs?.[0];
+  const team = doubt.people ?? findTeam(item, grades);
+  const own = grades.grades.filter(grade => grades.rowOf(grade)?.people.some(person =>
+    team.includes(person)));
+  // Any student may hold the confirmation of an item without a grade, and may have left since.
+  const ofLeavers = [...grades.people.removed].flatMap(person => grades.entries.standing(person));
+  const holders = item.submission === undefined ? [...grades.grades, {comments: ofLeavers}] : own;
+  const code = doubtCode({...doubt, people: identifyPeople(team, grades), lab}, holders);
+  if (code === undefined) return [];
+  // Results without a course show no code, because no command takes it.
+  return [canConfirm(grades) ? {...item, code} : item];
 }
 
-/**
- * Gives a matter one code, and returns no matter once staff have confirmed it.
- *
- * @param facts decide the code, so a confirmation ends when they change.
- */
+/** Returns the students of an item's submission, and their partners in its first lab. */
+export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): readonly Person[] {
+  const grade = grades.grades.find(one => one.submission === submission);
+  const row = grade && grades.rowOf(grade);
+  if (row === undefined) return [];
+  return labs?.[0] === undefined ? row.people : teamIn(row, labs[0], grades.people);
+}
+
+/** Reports need this to tell which flags are confirmed. */
+export function makeTeamFinder(grades: ClassGrades): Pick<ReportContext, 'identifyTeam'> {
+  return {identifyTeam: ({submission}, lab) =>
+    identifyPeople(findTeam({submission, labs: lab === undefined ? [] : [lab]}, grades), grades)};
+}
+
+/** Gives a matter one code, and returns no matter once staff have confirmed it. */
 export function confirmableMatter(
-  matter: Matter, facts: readonly unknown[], grades: readonly Grade[],
+  matter: Matter, doubt: Doubt, grades: readonly Grade[],
 ): readonly Matter[] {
-  const code = classDoubtCode(grades, facts);
+  const code = doubtCode(doubt, grades);
   if (code === undefined) return [];
   const fillIn = (text: string): string => text.replace(HOW_TO_CONFIRM, confirmCommand(code));
   const remedy = matter.remedy === undefined ? IN_TEXT : fillIn(matter.remedy);
@@ -67,17 +96,35 @@ export function confirmableMatter(
 
 /** Does the same, but leaves the matter as it is in results without a course. */
 export function offerConfirmation(
-  matter: Matter, facts: readonly unknown[], grades: ClassGrades,
+  matter: Matter, doubt: Doubt, grades: ClassGrades,
 ): readonly Matter[] {
-  return canConfirm(grades) ? confirmableMatter(matter, facts, grades.grades) : [matter];
+  return canConfirm(grades) ? confirmableMatter(matter, doubt, grades.grades) : [matter];
 }
 
-/** A confirmation of these ends when their words or their submissions change. */
-export function confirmableByText(
-  matters: readonly Matter[], grades: ClassGrades,
+/** Version 0.9.0 made some codes from these words, so a change to them ends its confirmations. */
+export function formerWords({text, labs, submissions}: Matter): readonly unknown[] {
+  return [text, labs, submissions];
+}
+
+/** Lists the items of each lab as a matter with one code. */
+export function confirmableByLab(
+  kind: string, items: readonly (MatterItem & Pick<Doubt, 'facts'>)[],
+  {what, words}: {readonly what: string; readonly words: CountedWords}, grades: ClassGrades,
 ): readonly Matter[] {
-  return matters.flatMap(matter =>
-    offerConfirmation(matter, [matter.text, matter.labs, matter.submissions], grades));
+  const offer = (own: typeof items) => listingMatter(what, own, words, IN_TEXT).flatMap(matter => {
+    const team = new Set(own.flatMap(item => findTeam(item, grades)));
+    const people = identifyPeople([...team], grades);
+    const facts = [...new Set(own.map(item => JSON.stringify(item.facts)))].sort();
+    const doubt = {kind, people, lab: matter.labs?.[0], facts, former: formerWords(matter)};
+    return offerConfirmation(matter, doubt, grades);
+  });
+  const labOf = ({labs}: MatterItem): number => labs?.[0] ?? 0;
+  const labs = [...new Set(items.map(labOf))].sort((a, b) => a - b);
+  // Version 0.9.0 had one code for all labs that were graded by then.
+  const lastSettled =
+    labs.findLastIndex(lab => offer(items.filter(item => labOf(item) <= lab)).length === 0);
+  return labs.slice(lastSettled + 1)
+    .flatMap(lab => offer(items.filter(item => labOf(item) === lab)));
 }
 
 function confirmCommand(code: string): string {
@@ -145,6 +192,7 @@ export function matterTexts(matters: readonly Matter[]): readonly string[] {
   return matters.map(({text}) => text);
 }
 
-function listShown(items: readonly MatterItem[]): readonly string[] {
-  return [...new Set(items.map(({shown, submission = ''}) => shown ?? submission))];
+export function listShown(items: readonly MatterItem[]): readonly string[] {
+  return [...new Set(items.map(({submission = '', shown = submission, code}) =>
+    (code === undefined ? shown : `${shown} [${code}]`)))];
 }

@@ -50,8 +50,8 @@ export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext):
     // Only a course can confirm a doubt.
     if (context.canvas?.isForTerm !== true) return toMatters(doubt);
     const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
-    return toMatters({...doubt, remedy})
-      .flatMap(matter => confirmableMatter(matter, [name, partInWords(column)], grades));
+    return toMatters({...doubt, remedy}).flatMap(matter =>
+      confirmableMatter(matter, {kind: name, facts: [partInWords(column)]}, grades));
   };
   const matters = [
     ...forLab('graded individually', findUnequalPartners(filled, context)),

@@ -16,7 +16,7 @@ import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
-import {IN_TEXT, summarizeItems} from '../matters';
+import {IN_TEXT, listShown, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {mayBeLatePolicy, warnOfCanvasRules} from './canvas-doubts';
 import type {ExportedCell} from './canvas-doubts';
@@ -207,12 +207,13 @@ function tellLoneMembers(
     const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
     const isAlone = students === undefined && groupUploads.every(own => own.name !== submission);
     const isGroup = owner === number && isAlone && !isNameWithin(shown, name ?? '');
-    const code = isGroup ? doubtCode(grades.get(row)!, ['group', submission]) : undefined;
+    if (!isGroup) return [];
+    const code = doubtCode({kind: 'group', facts: [submission]}, [grades.get(row)!]);
     if (code === undefined) return [];
-    return {submission, shown: `${submission}${canConfirm ? ` [${code}]` : ''} (${shown})`};
+    return {submission, shown: `${submission} (${shown})`, ...canConfirm && {code}};
   });
   if (groups.length === 0) return;
-  const names = listed(groups.map(({shown}) => shown));
+  const names = listed(listShown(groups));
   const advice = canConfirm ? `. For a student who worked alone, run ${HOW_TO_CONFIRM}` : '';
   tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
     `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +

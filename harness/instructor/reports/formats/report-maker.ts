@@ -45,6 +45,8 @@ export interface ReportContext {
   readonly unreached?: readonly Grade[] | undefined;
   /** Returns the labs in which staff have marked the submission that counts. */
   findMarkedLabs?(grade: Grade): readonly number[];
+  /** Identifies the students who have handed in a lab with this grade's. */
+  identifyTeam?(grade: Grade, lab?: number): readonly string[];
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
   /** Returns a report that this run has already written, which spares making it twice. */
@@ -69,7 +71,8 @@ export interface GroupUpload {
   /** The names of its files or folders in the download. */
   readonly files: readonly string[];
   readonly members: readonly Grade[];
-  /** In these labs, the work that counts for each member was handed in by all of them. */
+  readonly labs: readonly number[];
+  /** In these of its labs, the work that counts for each member was handed in by all of them. */
   readonly commonLabs: readonly number[];
   /** True if a further member has no grade, for example after leaving the class. */
   readonly hasOutsider: boolean;
@@ -112,8 +115,8 @@ export interface Matter {
 
 export interface CodedItem {
   readonly code: string;
-  /** The confirmation is recorded for the students of this submission. */
-  readonly submission: string;
+  /** The confirmation is recorded for the students of this submission, or else for any. */
+  readonly submission: string | undefined;
   readonly labs?: readonly number[] | undefined;
 }
 

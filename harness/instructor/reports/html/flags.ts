@@ -3,9 +3,11 @@
  *
  * Read next: class/upload-box.ts.
  */
+import {checksumOf} from '../../../submission/checksum';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
 import {doubtCode} from '../../points/confirmations';
 import type {Grade, LabGrade} from '../../points/grade';
+import type {ReportContext} from '../formats/report-maker';
 import {describeRefusals, labState} from '../lab-states';
 import {notLoaded} from '../not-loaded';
 import {pastedPlaces} from '../pasted-code';
@@ -22,6 +24,8 @@ export interface Flag {
   /** The page of a lab leaves it out if it concerns only other labs. */
   readonly labs?: readonly number[];
 }
+
+type Teams = Pick<ReportContext, 'identifyTeam'>;
 
 /** A mark and a word for each, the most urgent first. */
 export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'word', string>>>> = {
@@ -66,7 +70,9 @@ export function flagTitle({kind, place}: Omit<Flag, 'text'>): string {
  *
  * @param markedLabs the labs in which staff have marked this very submission.
  */
-export function flagsOf(grade: Grade, markedLabs: readonly number[] = []): readonly Flag[] {
+export function flagsOf(
+  grade: Grade, markedLabs: readonly number[] = [], teams: Teams = {},
+): readonly Flag[] {
   const flags = [...flagUnjudgedLabs(grade, markedLabs)];
   const all = grade.labs.flatMap(lab => lab.scenarios.filter(({cause}) => cause !== undefined)
     .map(scenario => ({lab, scenario})));
@@ -92,13 +98,27 @@ export function flagsOf(grade: Grade, markedLabs: readonly number[] = []): reado
     flags.push({kind: 'sandbox', text: `its code was not fully shut in: tier ${tier}, ${name}`});
   }
   return flags.filter(flag =>
-    !CONFIRMABLE.includes(flag.kind) || flagCode(grade, flag) !== undefined);
+    !CONFIRMABLE.includes(flag.kind) || flagCode(grade, flag, teams) !== undefined);
 }
 
 /** The code with which staff can confirm a flag, if they can and have not done so. */
-export function flagCode(grade: Grade, {kind, text, place}: Flag): string | undefined {
+export function flagCode(grade: Grade, flag: Flag, teams: Teams): string | undefined {
+  const {kind, text, place} = flag;
   if (!CONFIRMABLE.includes(kind)) return undefined;
-  return doubtCode(grade, [kind, text, place, identifyWork(grade, {kind, text})]);
+  const lab = findFirstLab(grade, flag);
+  const people = teams.identifyTeam?.(grade, lab) ?? [];
+  const work = identifyWork(grade, flag);
+  const former = [kind, text, place, work];
+  return doubtCode({kind, people, lab, facts: [text, work], former}, [grade]);
+}
+
+function findFirstLab({labs, refusals, digest}: Grade, {kind, text}: Flag): number | undefined {
+  if (kind === 'refused') return refusals?.find(({reason}) => reason === text)?.lab;
+  return labs.find(({checksum = '', pastedCode = [], scenarios}) => {
+    if (kind === 'files') return checksum === checksumOf(digest);
+    if (kind === 'pasted') return pastedCode.length > 0;
+    return scenarios.some(({cause}) => cause === 'unconfirmed');
+  })?.lab;
 }
 
 /** A later submission may raise a flag with the same words, and needs a look of its own. */
