@@ -56,6 +56,7 @@ export function findUploads(
     (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
   const uploads = new Map<string, readonly string[]>();
   const groupUploads: GroupUpload[] = [];
+  const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
   for (const upload of listNewestUploads(classGrades, askedLabs)) {
     const {name, files, owners} = upload;
     const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
@@ -64,14 +65,14 @@ export function findUploads(
     if (first === undefined) continue;
     // Partners who share a grade may each have uploaded, and each upload gets an answer.
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
-      const commonLabs = findCommonLabs(classGrades, members, upload);
-      groupUploads.push({name, files, members, commonLabs, hasOutsider});
+      const commonLabs = uploadLabs
+        .filter(lab => members.every(member => isJointWork(classGrades, upload, {member, lab})));
+      groupUploads.push({name, files, members, labs: uploadLabs, commonLabs, hasOutsider});
     } else {
       // A later hand-in by mail may have given the grade another name.
       uploads.set(first.submission, files);
     }
   }
-  const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
   return {uploads, groupUploads, uploadLabs};
 }
 
@@ -140,18 +141,16 @@ function joinCopies(
   }));
 }
 
-function findCommonLabs(
-  {labs, people, rowOf}: ClassGrades, members: readonly Grade[],
-  {owners, copiedDigest}: PlatformUpload,
-): readonly number[] {
-  const isJointWork = (member: Grade, lab: number): boolean => {
-    const handIns = rowOf(member)!.handIns.filter(({assignment}) => assignment.includes(lab));
-    const graded = member.labs.find(own => own.lab === lab);
-    const deciding = graded?.checksum === undefined ? handIns.slice(-1)
-      : rowOf(member)!.handIns.filter(({digest, asked}) =>
-        asked.includes(lab) && checksumOf(digest) === graded.checksum);
-    return deciding.some(handIn => handIn.digest === copiedDigest ||
-      owners.every(owner => people.ownersOf(handIn).includes(owner)));
-  };
-  return labs.map(({lab}) => lab).filter(lab => members.every(member => isJointWork(member, lab)));
+/** True if all of the upload's owners have handed in the work that counts for this member. */
+function isJointWork(
+  {people, rowOf}: ClassGrades, {owners, copiedDigest}: PlatformUpload,
+  {member, lab}: {readonly member: Grade; readonly lab: number},
+): boolean {
+  const {handIns} = rowOf(member)!;
+  const checksum = member.labs.find(own => own.lab === lab)?.checksum;
+  const deciding = checksum === undefined
+    ? handIns.filter(({assignment}) => assignment.includes(lab)).slice(-1)
+    : handIns.filter(({digest, asked}) => asked.includes(lab) && checksumOf(digest) === checksum);
+  return deciding.some(handIn => handIn.digest === copiedDigest ||
+    owners.every(owner => people.ownersOf(handIn).includes(owner)));
 }

@@ -17,6 +17,7 @@ import {courseMoment, freeTime} from '../points/lateness';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
 import {refusalSentences} from './lab-states';
+import type {SharedPart} from './shared-feedback';
 import {listStepSentences} from './step-gains';
 
 /** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
@@ -213,10 +214,12 @@ function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): read
   ))) ?? [sentence(String(lab), capped, safetyBroken)];
 }
 
-/** A group reads this if its members' own pages differ. */
-export const SHARED_ONLY = 'This is the feedback that your whole group shares. Its points are ' +
-  'before any lateness or other penalty, and without anything that concerns only one of you. ' +
-  'Your instructor has your own page, with your total.';
+/** A group reads this if its members have a grade each. */
+export function describeSharedPart({isBeforeLateness = false}: SharedPart): string {
+  const lateness = isBeforeLateness ? ' Its points are before lateness.' : '';
+  return `This is the feedback that your whole group shares.${lateness} It leaves out anything ` +
+    'that concerns only one of you. Your instructor has your own page, with your total.';
+}
 
 /** A student reads this while their program waits for a better sandbox. */
 export const NOT_GRADED_YET = 'Your submission for lab 12 is not graded yet, which costs you ' +

@@ -1,9 +1,8 @@
 /**
  * The feedback for a group whose members have a grade each, but get one file from their platform.
  *
- * Promises: a shared part is built from named fields only, so a new field of a grade stays out. It
- * never has a total, an exam, a hunt, lateness, a due date, an excuse or an override. These stay
- * out even if they are equal, because their absence would otherwise tell that they are not.
+ * Promises: a shared part has only the upload's labs, and nothing that is one member's own. It is
+ * built from named fields, so a new field of a grade stays out.
  * Read next: formats/feedback-zip.ts; lab-downloads.ts, which finds the groups.
  */
 import {isDeepStrictEqual} from 'node:util';
@@ -14,91 +13,78 @@ import type {Grade, LabAdjustment, StaffComment} from '../points/grade';
 import type {GroupUpload} from './formats/report-maker';
 import {isOfNewest} from './html/student/lab-tab';
 
-/** A member who has one of these fields always has a personal part. */
-const PERSONAL_FIELDS = [
-  'quiz', 'hunt', 'override', 'ownDueDates', 'excused', 'missed', 'withdrawn',
-] as const;
-const SHAREABLE_LISTS = ['labs', 'adjustments', 'columns', 'refusals'] as const;
-
-/** True if the members' pages differ only in their names. */
-export function haveEqualPages({members, commonLabs, hasOutsider}: GroupUpload): boolean {
-  if (hasOutsider) return false;
-  const [first, ...others] = members.map(describePage);
-  return members[0]!.labs.every(({lab}) => commonLabs.includes(lab)) &&
-    others.every(other => isDeepStrictEqual(other, first));
+/** Its sums are 0, and no report may show them. */
+export interface SharedPart extends Grade {
+  /** True if lateness is left out, because it may not be the same for all members. */
+  readonly isBeforeLateness?: boolean;
 }
 
-/** Returns the grade of a group whose members have equal pages, under all their names. */
-export function joinEqualGrades(group: GroupUpload): Grade {
-  return {...withoutAccounts(group.members[0]!), ...nameGroup(group)};
-}
+type OfLab = {readonly lab?: number};
 
-/** A lab's account may have an attempt that only one member has made. */
-export function withoutAccounts({accounts: _personal, ...grade}: Grade): Grade {
-  return grade;
-}
+const SHAREABLE_LISTS = ['late', 'adjustments', 'columns', 'refusals'] as const;
 
-/** The result's sums are 0, and no report may show them. */
-export function findSharedPart(group: GroupUpload): Grade {
-  const {members, commonLabs, hasOutsider} = group;
+export function findSharedPart(group: GroupUpload): SharedPart {
+  const {name, members, commonLabs, hasOutsider} = group;
   const {schema, kit, policy, sandbox} = members[0]!;
-  const shared = <Item extends {readonly lab?: number}>(
+  const shared = <Item extends OfLab>(
     list: (member: Grade) => readonly Item[] | undefined,
   ): readonly Item[] => intersect(members.map(member => list(member) ?? []))
     .filter(({lab}) => lab !== undefined && commonLabs.includes(lab));
-  const labs = shared(member => member.labs.map(({handIns: _history, ...lab}) => lab));
+  const labs = commonLabs.flatMap(lab => findSharedResult(members, lab));
+  const late = hasOutsider ? [] : shared(member => member.late);
+  const isBeforeLateness = members.some(member =>
+    member.late.filter(({lab}) => commonLabs.includes(lab)).length > late.length);
+  const students = members.flatMap(studentsOf);
   // A member without a grade has no marks to compare, so any mark may be personal.
   const adjustments = hasOutsider ? [] : shared(member => member.adjustments);
   const columns = hasOutsider ? [] : shared(member => member.columns);
   const comments = shared(listShownComments)
     .filter(({mistake}) => !hasOutsider || mistake !== undefined);
   return {
-    schema, kit, policy, sandbox, ...nameGroup(group), labs, adjustments, columns,
+    schema, kit, policy, sandbox, labs, late, isBeforeLateness, adjustments, columns,
+    submission: name, students, ...definedFields({student: students[0]}),
     comments: [...comments, ...describeUnplacedItems(adjustments, comments)],
     refusals: shared(member => member.refusals),
     ...describeSharedFiles(members, labs),
-    points: 0, pointsMost: 0, total: 0, typePenalty: 0, late: [],
+    points: 0, pointsMost: 0, total: 0, typePenalty: 0,
   };
 }
 
-/** Lists the members whose own page tells more than the shared part and its sum. */
-export function listWithPersonalPart(group: GroupUpload): readonly Grade[] {
-  const shared = findSharedPart(group);
-  return group.members.filter(member =>
-    PERSONAL_FIELDS.some(field => member[field] !== undefined) ||
-    SHAREABLE_LISTS.some(list => (member[list] ?? []).length > shared[list]!.length) ||
-    member.late.length > 0 || member.typePenalty > 0 ||
-    intersect([listShownComments(member), shared.comments!]).length <
-      listShownComments(member).length);
+/** An excused member has no result. The page must not give that away, so it has the others'. */
+function findSharedResult(members: readonly Grade[], lab: number): Grade['labs'] {
+  return intersect(members
+    .filter(({excused = []}) => !excused.includes(lab))
+    .map(({labs}) => labs.filter(own => own.lab === lab).map(({handIns: _all, ...own}) => own)));
 }
 
-/** Staff must send a member's page again when this changes. A new version of the kit leaves it. */
-export function describeResults(member: Grade): unknown {
+/** Lists the members of whom the group's page lacks an override, or facts about its labs. */
+export function listPersonalParts(
+  group: GroupUpload,
+): readonly {readonly member: Grade; readonly facts: readonly unknown[]}[] {
+  const shared = findSharedPart(group);
+  return group.members.flatMap(member => {
+    const {labs, excused = [], override = []} = member;
+    const unshared = [
+      ...labs.filter(({lab}) => shared.labs.every(own => own.lab !== lab))
+        .map(({lab, checksum, points}) => ({lab, checksum, points})),
+      ...excused.map(lab => ({lab})),
+      ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])),
+      ...subtract(listShownComments(member), shared.comments),
+    ];
+    const facts = [unshared.filter(({lab = 0}) => group.labs.includes(lab)), override].flat();
+    return facts.length === 0 ? [] : {member, facts};
+  });
+}
+
+/** Version 0.9.0 made the code of a personal part from these facts. */
+export function listFormerFacts(member: Grade): unknown {
   const {labs, adjustments, columns, late, total} = member;
+  const {quiz, hunt, override, ownDueDates, excused, missed, withdrawn} = member;
   return [
     labs.map(({lab, checksum, points}) => [lab, checksum, points]),
     adjustments, columns, late, total, listShownComments(member),
-    PERSONAL_FIELDS.map(field => member[field]),
+    [quiz, hunt, override, ownDueDates, excused, missed, withdrawn],
   ];
-}
-
-function nameGroup(
-  {name, members}: GroupUpload,
-): Pick<Grade, 'submission' | 'student' | 'students'> {
-  const students = members.flatMap(studentsOf);
-  return {submission: name, students, ...definedFields({student: students[0]})};
-}
-
-/** The order in which staff gave their marks makes no difference. */
-function describePage(grade: Grade): unknown {
-  const {
-    submission: _name, student: _first, students: _all, maybeAlso: _others, times: _times,
-    accounts: _accounts, ...page
-  } = grade;
-  const sorted = (items: readonly object[] = []): readonly string[] =>
-    items.map(item => JSON.stringify(item)).sort();
-  const comments = sorted(listShownComments(grade));
-  return {...page, comments, adjustments: sorted(grade.adjustments)};
 }
 
 function listShownComments({comments = []}: Grade): readonly StaffComment[] {
@@ -131,14 +117,13 @@ function describeSharedFiles(
 
 /** An item is in the result as often as it is in the list that has it least. */
 function intersect<Item>([first = [], ...others]: readonly (readonly Item[])[]): readonly Item[] {
-  let common = first;
-  for (const other of others) {
-    const unmatched = [...other];
-    common = common.filter(item => {
-      const position = unmatched.findIndex(candidate => isDeepStrictEqual(candidate, item));
-      if (position >= 0) unmatched.splice(position, 1);
-      return position >= 0;
-    });
-  }
-  return common;
+  return others.reduce((common, other) => subtract(common, subtract(common, other)), first);
+}
+
+/** Each of the taken items removes one that is equal to it. */
+function subtract<Item>(items: readonly Item[] = [], taken: readonly Item[] = []): readonly Item[] {
+  return taken.reduce((rest, item) => {
+    const position = rest.findLastIndex(candidate => isDeepStrictEqual(candidate, item));
+    return position < 0 ? rest : rest.toSpliced(position, 1);
+  }, items);
 }

@@ -7,7 +7,7 @@ import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdr
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import {feedbackOf} from '../../../harness/instructor/reports/feedback';
-import {findSharedPart, joinEqualGrades} from '../../../harness/instructor/reports/shared-feedback';
+import {findSharedPart} from '../../../harness/instructor/reports/shared-feedback';
 import {tabOf, textOf} from '../grade/reports/html/made-pages';
 import {gradeHardTerm, gradeUploads, makeHardCourse} from './hard-grades';
 import {fakePool, handedInOn, printedBy, tickOnEachLook} from './trial-course';
@@ -95,10 +95,10 @@ describe('the pages of five hard grades', () => {
   it('have none of this where a group shares one', () => {
     const members = currentGrades(course.open()).grades
       .filter(({submission}) => ['s103', 's107'].includes(submission));
-    const group = {name: 'pair', files: [], members, commonLabs: [1], hasOutsider: false};
+    const labs = [1];
+    const group = {name: 'pair', files: [], members, labs, commonLabs: labs, hasOutsider: false};
     expect(members.map(({accounts}) => accounts?.length)).to.deep.equal([2, 2]);
     expect(findSharedPart(group)).to.not.have.property('accounts');
-    expect(joinEqualGrades(group)).to.not.have.property('accounts');
   });
 });
 

@@ -57,14 +57,13 @@ for (const {kind, name, file} of PLATFORMS) {
       expect(readFeedback()).to.match(TOTAL).and.not.include('Due date and attempts');
     });
 
-    it('is their whole page if both have the same marks, in any order', async () => {
+    it('has the marks that both have, in any order', async () => {
       await gradePair();
       await adjust('s100', '-1', 'Vague names');
       await adjust('s101', '-0.5', 'Dead code');
       await adjust('s100', '-0.5', 'Dead code');
       await adjust('s101', '-1', 'Vague names');
-      expect(readFeedback()).to.include('Vague names').and.include('Dead code').and.match(TOTAL);
-      expect(readFeedback()).not.to.include(SHARED_ONLY);
+      expect(readFeedback()).to.include('Vague names').and.include('Dead code');
       expect(matter()).to.equal('');
     });
 
@@ -86,7 +85,7 @@ for (const {kind, name, file} of PLATFORMS) {
       expect(trial.read(`results/${page}`)).to.include('Come and see me');
     });
 
-    it('lists a confirmed personal part again when it grows, and in the next lab', async () => {
+    it('lists a confirmed personal part again when it grows, but for nothing else', async () => {
       const confirm = async (): Promise<void> => {
         await adjust('s100', '0', `checked ${/course confirm (\w{6})/.exec(matter())![1]}`);
         expect(matter()).to.equal('');
@@ -97,8 +96,41 @@ for (const {kind, name, file} of PLATFORMS) {
       await adjust('s101', '0', 'Come and see me');
       expect(matter()).to.include('personal part');
       await confirm();
+      trial.write('course/exam/points.csv', 'id,right,questions\ns100,9,10\ns101,4,10\n');
+      await report();
+      expect(matter()).to.equal('');
       await gradePair(0, 2);
-      expect(matter()).to.include('personal part');
+      expect(matter()).to.equal('');
+    });
+
+    it('has the lateness of both, and lists nobody for an exam or an earlier lab', async () => {
+      await gradePair();
+      await adjust('s101', '-2', 'Absent from the review');
+      trial.write('course/exam/points.csv', 'id,right,questions\ns100,9,10\ns101,4,10\n');
+      await gradePair(2, 2);
+      expect(readFeedback()).to.include('2 days late');
+      expect(readFeedback()).not.to.match(/before lateness|Lab 1|Absent/);
+      expect(matter()).to.equal('');
+    });
+
+    it('is before lateness if only one has a free day left', async () => {
+      trial.edit({late: {penaltyPerDay: 0.1, daysFree: 1}});
+      trial.handIn('alone/s100', 9);
+      await trial.grade(1, 'alone', {at: handedInOn(1)});
+      await gradePair(2, 2);
+      expect(readFeedback()).to.include('before lateness').and.include('7 of 10');
+      expect(readFeedback()).not.to.include('days late');
+      expect(matter()).to.include('Ada').and.include('Ben');
+    });
+
+    it('hides that one member is excused from the lab, and lists only her', async () => {
+      trial.write('course/exam/points.csv', 'id,right,questions\ns100,9,10\ns101,4,10\n');
+      await gradePair();
+      const before = readFeedback();
+      trial.edit({students: {s100: {excused: [1], alone: true}}});
+      await report();
+      expect(readFeedback()).to.equal(before);
+      expect(matter()).to.include('Ada').and.not.include('Ben');
     });
 
     it('keeps an item of the rubric that the two have on different lines', async () => {
@@ -122,13 +154,13 @@ for (const {kind, name, file} of PLATFORMS) {
       await trial.grade(2, 'lab2');
       await gradePair(2);
       trial.edit({students: {
-        s100: {excusedDays: 2, override: {points: 17, why: 'She was ill'}},
-        s101: {labs: {1: {extraDays: 1}}, excused: [3]},
+        s100: {override: {points: 17, why: 'She was ill'}},
+        s101: {labs: {2: {extraDays: 1}}, excused: [3]},
       }});
       await report();
       expect(trial.gradebook()['s100']).to.match(/,17$/);
       expect(readFeedback()).to.equal(before);
-      expect(matter()).to.include('Ada').and.include('Ben');
+      expect(matter()).to.include('Ada').and.not.include('Ben');
     });
 
     it('leaves out a lab in which one member\'s own resubmission counts', async () => {

@@ -17,10 +17,7 @@ import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
-import {
-  describeResults, findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
-  withoutAccounts,
-} from '../shared-feedback';
+import {findSharedPart, listFormerFacts, listPersonalParts} from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
 import type {GroupUpload, MatterGist, ReportContext} from './report-maker';
@@ -112,6 +109,11 @@ export const feedbackZip = makerInTurn('feedback', function* write(grades, conte
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
 });
 
+/** A lab's account may have an attempt that only one member has made. */
+function withoutAccounts({accounts: _personal, ...grade}: Grade): Grade {
+  return grade;
+}
+
 function wholeFeedback(makeGrade: () => Grade, context: ReportContext): Feedback {
   return {
     page: () => Buffer.from(studentPage(makeGrade(), context.kit, context)),
@@ -120,12 +122,11 @@ function wholeFeedback(makeGrade: () => Grade, context: ReportContext): Feedback
 }
 
 function groupFeedback(group: GroupUpload, context: ReportContext): Feedback {
-  const withTexts = {...group, members: group.members.map(member => wholeOf(member, context))};
-  if (haveEqualPages(group)) return wholeFeedback(() => joinEqualGrades(withTexts), context);
-  const shared = findSharedPart(withTexts);
+  const members = group.members.map(member => wholeOf(member, context));
+  const shared = findSharedPart({...group, members});
   return {
     page: () => Buffer.from(groupPage(shared, context)),
-    text: () => pageInWords(shared, summarizeSharedPart),
+    text: () => pageInWords(shared, seen => summarizeSharedPart({...shared, ...seen})),
   };
 }
 
@@ -207,18 +208,18 @@ function tellPersonalParts(
 ): void {
   const uploads = answers.map(({upload}) => upload);
   const withOwnFile = listMembers(uploads.filter(({group}) => group === undefined));
-  const members = uploads
+  const parts = uploads
     .flatMap(({group}) => group ?? [])
-    .filter(group => !haveEqualPages(group))
-    .flatMap(listWithPersonalPart)
-    .filter(member => !withOwnFile.has(member));
+    .flatMap(listPersonalParts)
+    .filter(({member}) => !withOwnFile.has(member));
+  const members = parts.map(({member}) => member);
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
   tellMatter(context, why, [...new Set(members)], {
     words: ONLY_SHARED,
     remedy: listPages(members, all),
-    facts: members.map(describeResults),
-    isRepeated: true,
+    facts: parts.map(({facts}) => facts),
+    formerFacts: members.map(listFormerFacts),
   });
 }
 

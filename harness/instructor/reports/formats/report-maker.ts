@@ -13,6 +13,7 @@ import type {UsedItem} from '../../points/rubric-use';
 import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasWork} from '../canvas-work';
+import type {Flag} from '../html/flags';
 
 export interface ReportContext {
   readonly policy: Policy;
@@ -45,8 +46,8 @@ export interface ReportContext {
   readonly unreached?: readonly Grade[] | undefined;
   /** Returns the labs in which staff have marked the submission that counts. */
   findMarkedLabs?(grade: Grade): readonly number[];
-  /** Identifies the students who have handed in a lab with this grade's. */
-  identifyTeam?(grade: Grade, lab?: number): readonly string[];
+  /** Returns the flags that staff have not settled. */
+  findFlags?(grade: Grade): readonly Flag[];
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
   /** Returns a report that this run has already written, which spares making it twice. */
@@ -107,6 +108,8 @@ export interface Matter {
   readonly isRepeated?: true;
   /** A confirmation ends when these change, even if the text stays the same. */
   readonly facts?: readonly unknown[];
+  /** Version 0.9.0 made the code from these instead. */
+  readonly formerFacts?: readonly unknown[];
   /** Staff can confirm the whole matter with this code. */
   readonly code?: string;
   /** Staff can confirm these items one by one. */

@@ -14,10 +14,11 @@ import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {noticesOnBrokenLabs} from '../broken-earlier';
 import {refusalSentences} from '../lab-states';
 import {
-  CLAIM_LENGTH_MAX, NOT_GRADED_YET, SHARED_ONLY, adjustmentsInWords, checksumLines,
+  CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, describeSharedPart,
   commentInWords, explainLabPoints, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
   withoutRubric,
 } from '../remarks';
+import type {SharedPart} from '../shared-feedback';
 import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -56,14 +57,14 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
 }
 
 /** Summarizes the part that a group shares, which has no total. */
-export function summarizeSharedPart(shared: Grade): string {
+export function summarizeSharedPart(shared: SharedPart): string {
   const notes = [
     ...refusalSentences(shared), ...shared.labs.flatMap(explainLabPoints),
     ...adjustmentsInWords(withoutRubric(shared)),
   ];
   return [
-    SHARED_ONLY, '', ...pointsTable(shared), ...brokenLabLines(shared), ...whereToBegin(shared),
-    ...notes.flatMap(note => ['', paragraph(note)]),
+    describeSharedPart(shared), '', ...pointsTable(shared), ...brokenLabLines(shared),
+    ...whereToBegin(shared), ...penalties(shared), ...notes.flatMap(note => ['', paragraph(note)]),
     ...commentLines(shared), ...typeErrorLines(shared),
   ].join('\n');
 }

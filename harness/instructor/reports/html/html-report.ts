@@ -14,6 +14,7 @@ import {makeContent, makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, Matter, ReportContext} from '../formats/report-maker';
 import {rankClassMistakes} from '../mistakes';
 import type {ClassMistake, MadeMistake} from '../mistakes';
+import type {SharedPart} from '../shared-feedback';
 import {findExampleRun} from '../shown-run';
 import {nameForStaff, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
@@ -96,7 +97,7 @@ export function studentPage(
 
 /** The page of a group whose members' own pages differ. @param shared is their shared part. */
 export function groupPage(
-  shared: Grade, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
+  shared: SharedPart, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
 ): string {
   return sharedPage(shared, pageSetting(context));
 }

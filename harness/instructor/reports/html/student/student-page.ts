@@ -13,7 +13,8 @@ import type {Grade, LabGrade} from '../../../points/grade';
 import {feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';
-import {NOT_GRADED_YET, SHARED_ONLY, findWorstProblem} from '../../remarks';
+import {NOT_GRADED_YET, describeSharedPart, findWorstProblem} from '../../remarks';
+import type {SharedPart} from '../../shared-feedback';
 import {staffReplayCommand} from '../../staff-replay';
 import {nameForStaff, nameOf, shortLabName} from '../class-view';
 import type {Entry} from '../class-view';
@@ -80,14 +81,15 @@ export function feedbackPage(grade: Grade, setting: PageSetting): string {
 }
 
 /** A group's shared part has no total, so the last tab has only details. */
-export function sharedPage(shared: Grade, setting: PageSetting): string {
+export function sharedPage(shared: SharedPart, setting: PageSetting): string {
   const seen = feedbackOf(shared);
   const reader = {...STUDENT, studentName: nameOf(seen)};
   const details = {id: 'details', label: 'Details', content: detailsTab(seen)};
   return framePage(seen, setting, {
     title: `Feedback: ${nameOf(seen)}`,
     notices: [
-      html`<li>${SHARED_ONLY}</li>`, ...listNotices(seen, []), ...unseenNotice(shared, seen),
+      html`<li>${describeSharedPart(shared)}</li>`,
+      ...listNotices(seen, []), ...unseenNotice(shared, seen),
     ],
     tabs: [...labTabs(seen, reader, setting), details],
   });
