@@ -8,16 +8,15 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {versionsOf} from '../journal/versions';
+import {hoursLate} from '../points/calendar';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import {lastMomentMs} from '../points/due-day';
+import {deadlineFor} from '../points/due-day';
 import type {Grade} from '../points/grade';
 import {lateRuleInWords} from '../points/late-rule';
 import {momentInWords} from '../points/lateness';
 import type {Matter} from '../reports/formats/report-maker';
 import {listingMatter, unlessConfirmed} from '../reports/matters';
-
-const MINUTE_MS = 60_000;
 
 export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[] {
   if (lateRuleInWords(classGrades.run.policy.late).length === 0) return [];
@@ -46,13 +45,13 @@ function findUnmarkedLateTime(
     asked.includes(lab) && stated.isMarkedLate !== undefined);
   const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
   if (dueAt === undefined) return undefined;
-  const lastMs = lastMomentMs(dueAt, policy) + policy.late.graceMinutes * MINUTE_MS;
   if (!marked.some(({stated}) => stated.submittedAt ?? stated.submittedAtByLab)) return undefined;
   const versions = versionsOf(handIns).flat().filter(({found}) => found.lab === lab);
   const {checksum} = grade.labs.find(graded => graded.lab === lab)!;
   const counted = versions.find(({found}) => found.checksum === checksum);
   return [counted, versions.at(-1)].find(version => {
     const newest = marked.findLast(({digest}) => checksumOf(digest) === version?.found.checksum);
-    return newest?.stated.isMarkedLate === false && Date.parse(version!.submittedAt ?? '') > lastMs;
+    return newest?.stated.isMarkedLate === false &&
+      hoursLate(version!.submittedAt ?? '', deadlineFor(dueAt, policy)) > 0;
   })?.submittedAt;
 }

@@ -19,9 +19,10 @@ import {asHarmless, asRepeated, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
-import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
-import type {StudentPoints} from '../points/point-changes';
+import {changesIn, isRejudged, pairStudents, pointsByStudent} from '../points/point-changes';
+import type {StudentPair, StudentPoints} from '../points/point-changes';
 import {writeReports} from '../reports/reports';
+import {FEEDBACK_FILE, readUploadNote} from '../reports/upload-note';
 import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
 import {allLabs} from '../../scenario/labs';
@@ -153,10 +154,20 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
   return [...ofLabs, ...ofOwnColumns];
 }
 
-function listMovedLabs(before: readonly StudentPoints[], grades: ClassGrades): readonly number[] {
-  const cells = pairStudents(before, pointsByStudent(grades)).flatMap(changesIn)
-    .map(({cell}) => cell);
+function listMovedLabs(pairs: readonly StudentPair[], grades: ClassGrades): readonly number[] {
+  const cells = pairs.flatMap(changesIn).map(({cell}) => cell);
   return grades.labs.map(({lab}) => lab).filter(lab => cells.includes(`lab ${lab}`));
+}
+
+/** feedback.zip is for one assignment, so the platform keeps the old pages of the others. */
+function adviseOtherFeedback(
+  pairs: readonly StudentPair[], grades: ClassGrades, outFolder: string,
+): readonly string[] {
+  const zipLabs = readUploadNote(outFolder)[FEEDBACK_FILE]?.labs;
+  if (zipLabs === undefined) return [];
+  return [...new Set(grades.downloads.flatMap(({labs}) => labs))]
+    .filter(lab => !zipLabs.includes(lab) && pairs.some(pair => isRejudged(pair, lab)))
+    .map(lab => `Lab ${lab} has new feedback. To write it for upload, run: course report ${lab}`);
 }
 
 interface ChangeOptions {
@@ -200,7 +211,8 @@ export class CourseChange {
    */
   async recordBefore<Result>(work: () => Promise<Result>): Promise<Result> {
     this.journal.record();
-    if (this.before.every(({rulesVersion}) => rulesVersion === RULES_VERSION)) return work();
+    const [first] = this.before;
+    if (!first || first.source.run.policy.rulesVersion === RULES_VERSION) return work();
     const grades = this.journal.recordedGrades()!;
     const tell = (): void => this.tellMovesOfEdits(grades);
     process.once('exit', tell);
@@ -236,8 +248,10 @@ export class CourseChange {
     for (const {text} of matters.filter(({isRepeated}) => isRepeated)) this.say(text);
     const others = 'Graded by other tests than the rest (run: course regrade)';
     for (const note of naming(others, grades.others)) this.say(note);
-    const upload = findUploadFiles(outFolder, outShown, grades, listMovedLabs(this.before, grades));
-    const next = adviseInCourse(matters, upload, outShown);
+    const pairs = pairStudents(this.before, pointsByStudent(grades));
+    const upload = findUploadFiles(outFolder, outShown, grades, listMovedLabs(pairs, grades));
+    const advice = adviseInCourse(matters, upload, outShown);
+    const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }
 

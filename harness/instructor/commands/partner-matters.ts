@@ -11,13 +11,13 @@ import {labInputsKey} from '../journal/lab-inputs';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming, canConfirm, doubtCode, withCode} from '../points/confirmations';
+import {adviseConfirming, canConfirm} from '../points/confirmations';
 import {settledPoints} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import type {Grant} from '../points/reach';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {mapGradesByPerson} from './course-notes';
 
@@ -26,7 +26,7 @@ type GradesByPerson = ReadonlyMap<Person, Grade>;
 export function findPartnerMatters(grades: ClassGrades): readonly Matter[] {
   const gradesByPerson = mapGradesByPerson(grades);
   return [
-    ...findUnnamed(grades, gradesByPerson), ...findRivalUploads(grades, gradesByPerson),
+    ...findUnnamed(grades, gradesByPerson), ...findRivalUploads(grades),
     ...findPartnersApart(grades, gradesByPerson),
   ];
 }
@@ -53,24 +53,24 @@ function findUnnamed({reach, rowOf}: ClassGrades, byPerson: GradesByPerson): rea
   ];
 }
 
-function describeGrant({entry, setting: {override, excused}}: Grant): string {
+function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant): string {
   if (override !== undefined) return `the override of ${entry.name}`;
   if (excused !== undefined) return `the excuse of ${entry.name} from lab ${excused.join()}`;
+  if (excusedDays !== undefined) return `the excused days of ${entry.name}`;
   return `the hold of ${entry.name}`;
 }
 
 /** Finds the teams that have different work under several names in one download. */
-function findRivalUploads(grades: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+function findRivalUploads(grades: ClassGrades): readonly Matter[] {
   const items = grades.grades.flatMap(grade => {
     const row = grades.rowOf(grade)!;
     const shared = row.handIns.filter(handIn => grades.people.ownersOf(handIn).length > 1);
     return grade.labs.flatMap(({lab}) => listRivals(shared, lab).flatMap(rivals => {
       const team = [...new Set(rivals.flatMap(handIn => grades.people.ownersOf(handIn)))];
-      const code = teamCode(team, ['rivals', lab, rivals.map(({digest}) => digest)], byPerson);
-      if (code === undefined) return [];
       const scores = rivals.map(handIn => describeUpload(handIn, {lab, row, grade, grades}));
-      const shown = withCode(`lab ${lab}, ${scores.join(' and ')}`, code, grades);
-      return {shown, submission: grade.submission, labs: [lab]};
+      const shown = `lab ${lab}, ${scores.join(' and ')}`;
+      const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({digest}) => digest)]};
+      return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
     }));
   });
   const howToRemove = canConfirm(grades)
@@ -117,10 +117,9 @@ function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): reado
   const items = [...byPerson].flatMap(([person, grade]) => grade.labs.flatMap(({lab}) =>
     listLeavers(person, lab, {grades, byPerson}).flatMap(leaver => {
       const checksums = [person, leaver].map(one => countedChecksum(byPerson.get(one)!, lab));
-      const code = teamCode([person, leaver], ['apart', lab, checksums], byPerson);
-      if (code === undefined) return [];
-      const facts = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
-      return {shown: withCode(facts, code, grades), submission: grade.submission, labs: [lab]};
+      const shown = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
+      const doubt = {kind: 'apart', people: [person, leaver], facts: [checksums]};
+      return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
     })));
   return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
     'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2' +
@@ -147,13 +146,4 @@ function listLeavers(
 
 function countedChecksum({labs}: Grade, lab: number): string | undefined {
   return labs.find(one => one.lab === lab)?.checksum;
-}
-
-/** Returns undefined once staff have confirmed the doubt for any member. */
-function teamCode(
-  team: readonly Person[], facts: readonly unknown[], byPerson: GradesByPerson,
-): string | undefined {
-  const codes = team.flatMap(person => byPerson.get(person) ?? [])
-    .map(grade => doubtCode(grade, facts));
-  return codes.includes(undefined) ? undefined : codes[0];
 }

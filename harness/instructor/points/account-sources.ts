@@ -4,10 +4,9 @@
  * Promises: pure. It asks the same sources as the grade did, for one member at a time.
  * Read next: reach.ts, which says whom each of them reaches; lab-account.ts.
  */
-import {listedSections} from '../people/listed-sections';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
-import {NO_SECTION, isSameSection, ownDueDates} from './due-dates';
+import {isSameSection, listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {GrantedExtension, LabAccount, TutorGroupDate} from './lab-account';
 import {lateCostsInWords} from './late-rule';
@@ -20,13 +19,16 @@ type Origin = Omit<GrantedExtension, 'dueAt'>;
 interface LabOfRow {
   readonly lab: number;
   readonly row: Row;
+  readonly members: readonly Person[];
   readonly dueFor: DueFor;
   readonly of: Class;
 }
 
-export function withSources(account: LabAccount, setting: Omit<LabOfRow, 'lab'>): LabAccount {
+export function withSources(
+  account: LabAccount, setting: Omit<LabOfRow, 'lab' | 'members'>,
+): LabAccount {
   const {lab, because, forStaff: {spent} = {}} = account;
-  const place = {...setting, lab};
+  const place = {...setting, lab, members: teamIn(setting.row, lab, setting.of.people)};
   const {late} = setting.of.run.policy;
   const usedExcuse = spent !== undefined && spent.excused > 0;
   const forStaff = {
@@ -35,7 +37,7 @@ export function withSources(account: LabAccount, setting: Omit<LabOfRow, 'lab'>)
     tutorGroups: listTutorGroups(place),
     extensions: because === 'extension' ? listExtensions(place) : [],
     excusedStudents: usedExcuse ? listExcused(place, spent.excusedDaysGiven) : [],
-    members: listMembers(place).map(person => nameMember(person, place)),
+    members: place.members.map(person => nameMember(person, place)),
     withdrawals: setting.of.people.listWithdrawals(setting.row, lab).map(({at, by}) => ({at, by})),
     lateCosts: account.attempts.some(({delay}) => delay) ? lateCostsInWords(late) : [],
   };
@@ -44,7 +46,7 @@ export function withSources(account: LabAccount, setting: Omit<LabOfRow, 'lab'>)
 
 /** The list is empty if all of the members' groups have the class's date. */
 function listTutorGroups(place: LabOfRow): readonly TutorGroupDate[] {
-  const {lab, dueFor, of: {run: {policy}}} = place;
+  const {lab, members, dueFor, of: {run: {policy}}} = place;
   if (policy.sections === undefined) return [];
   const classDueAt = policy.labs[lab]?.due;
   const groups = dueFor.sectionsFor(lab).map(name => {
@@ -52,42 +54,36 @@ function listTutorGroups(place: LabOfRow): readonly TutorGroupDate[] {
     return {name, dueAt: own?.dueAt ?? classDueAt};
   });
   if (groups.every(({dueAt}) => dueAt === classDueAt)) return [];
-  const members = listMembers(place);
   return groups.map(group => {
-    const students = members.filter(person => isInSection(person, group.name));
+    const students = members
+      .filter(person => listOwnSections(person).some(own => isSameSection(own, group.name)));
     return {...group, students: students.map(person => nameMember(person, place))};
   });
 }
 
-function isInSection({student}: Person, name: string): boolean {
-  const sections = listedSections(student);
-  if (sections.length === 0) return name === NO_SECTION;
-  return sections.some(section => isSameSection(section, name));
-}
-
 function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
-  const {lab, row, dueFor: {sectionsFor}, of: {reach, acts, run: {policy}}} = place;
+  const {lab, row, members, dueFor: {sectionsFor}, of: {reach, acts, run: {policy}}} = place;
   const grant = (entry: StudentPolicy, origin: Origin): readonly GrantedExtension[] =>
     ownDueDates({entries: [entry], sectionsFor}, policy, [lab])
       .filter(({because}) => because === 'extension')
       .map(({dueAt}) => ({...origin, dueAt}));
-  const personal = listMembers(place).flatMap(person => {
+  const personal = members.flatMap(person => {
     const alone = {name: '', names: [], people: [person], students: [], handIns: [], maybeAlso: []};
     const student = nameMember(person, place);
     const kept = acts.keptExtensions(person);
-    const ofActs = acts.extensionsFor(alone, lab).flatMap(entry => {
+    const ofActs = acts.extensionsFor([person], lab, alone).flatMap(entry => {
       const extension = entry.labs![lab]!;
       if (!kept.includes(extension)) {
         return grant(entry, {student, source: 'isFromMoodle' in extension ? 'Moodle' : 'command'});
       }
       return row.people.includes(person) ? grant(entry, {source: 'forgotten partner'}) : [];
     });
-    const ofPolicy = reach.extensionsFor(alone, lab)
+    const ofPolicy = reach.extensionsFor([person], lab, alone)
       .flatMap(entry => grant(entry, {student, source: 'policy'}));
     return [...ofPolicy, ...ofActs];
   });
   // A policy that an older kit has stored may name a submission instead of its students.
-  const ofGroup = reach.extensionsFor(row, lab)
+  const ofGroup = reach.extensionsFor(members, lab, row)
     .flatMap(entry => grant(entry, {source: 'policy'}))
     .filter(({dueAt}) => personal.every(extension => extension.dueAt !== dueAt));
   return [...personal, ...ofGroup];
@@ -95,14 +91,9 @@ function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
 
 /** A group has the excused days of the member who has the most. */
 function listExcused(place: LabOfRow, days: number): readonly string[] {
-  const {row, of: {reach}} = place;
-  return [...new Set([...(row.team ?? row).people, ...listMembers(place)])]
-    .filter(person => reach.excusedDaysOf([person], []) === days)
+  return place.members
+    .filter(person => place.of.reach.excusedDaysOf([person], []) === days)
     .map(person => nameMember(person, place));
-}
-
-function listMembers({row, lab, of}: LabOfRow): readonly Person[] {
-  return teamIn(row.team ?? row, lab, of.people);
 }
 
 function nameMember(person: Person, {row}: LabOfRow): string {

@@ -11,7 +11,6 @@ import path from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
 import {allLabs} from '../../scenario/labs';
 import {listedSections} from '../people/listed-sections';
-import {NO_SECTION} from './due-dates';
 import type {DueFor} from './due-dates';
 import {studentsOf} from './grade';
 import type {Grade} from './grade';
@@ -30,13 +29,14 @@ import {PersonalActs} from './personal-acts';
 import {PolicyNames} from './policy-names';
 import {ExtraResults} from './extra-results';
 import {FailureTexts} from './failure-texts';
-import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
+import {dueFor, findDeadlineMs, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {joinSettings} from './settle';
 import {shareOf} from '../grader/shards';
 import {StaffComments} from './staff-comments';
 import {StaffEntries} from './staff-entries';
 import {FormerReach} from './former-reach';
+import type {StoredClass} from './former-reach';
 import {Reach} from './reach';
 import {policyThatStands, runsWithMembers, wholeRuns} from '../journal/telling-runs';
 import {versionsOf} from '../journal/versions';
@@ -65,12 +65,14 @@ export interface ClassGrades {
   readonly people: People;
   /** Submissions that a stopped run, or one with --only, has left out. */
   readonly waiting: readonly Waiting[];
-  /** True if a lab that somebody lacks has become due between the newest run and this time. */
-  isOutdatedAt(ms: number): boolean;
+  /** Only these labs can be missed. A lab joins them with its first grading. */
+  readonly strictLabs: readonly number[];
+  /** Lists the labs that a grade lacks, and that fall due between the newest run and this time. */
+  listNewlyDue(grade: Grade, ms: number): readonly number[];
   /** The acts that were not undone. */
   readonly acts: HandIns['acts'];
   /** The journal's own lines. Its runs are not joined or filtered. */
-  readonly journal?: Pick<HandIns, 'runs' | 'lists' | 'doubts'>;
+  readonly journal?: Pick<HandIns, 'runs' | 'lists' | 'doubts' | 'damaged'>;
   /** All acts, also those that were undone. */
   listHistory(): HandIns['history'];
   readonly entries: StaffEntries;
@@ -137,14 +139,15 @@ export function classGradesOf(
     .flatMap(one => one.members).map(member => [member.name, member]));
   const people = knownPeople ?? new People(runs, handIns);
   const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
-  const of = classOf(runs, {handIns, people, teams});
+  const of = classOf({runs, handIns, people, teams});
   const {labs} = of;
+  const {lists, doubts, damaged} = handIns;
   const rows = teams.flatMap(team => (needsOwnRows(team, of) ? splitRow(team) : [team]));
   const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
   const rowOf = new Map(rows.map(row => [row.name, row]));
   const unknown = rows.filter(row => !hasHandIns(row));
   const isNobody = ({names}: Row): boolean =>
-    names.every(name => members.get(name)?.handedInNothing === true || of.labsByName.has(name));
+    names.every(name => members.get(name)?.handedInNothing === true || handIns.of(name).length > 0);
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
   const grades = [
@@ -154,16 +157,16 @@ export function classGradesOf(
   return {
     run, labs, people, grades, acts: handIns.acts, entries: of.entries, waiting: of.waiting,
     listHistory: () => handIns.history,
-    journal: {runs: handIns.runs, lists: handIns.lists, doubts: handIns.doubts},
+    journal: {runs: handIns.runs, lists, doubts, damaged},
     downloads: runs.filter(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
     byFormerRules: version =>
       classGradesOf(runs.with(-1, {...run, policy: withFormerRules(run.policy, version)}), handIns),
     reach: of.reach instanceof Reach ? of.reach : undefined,
-    isOutdatedAt: ms => grades
-      .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
-      .some(deadline => of.nowMs <= deadline && deadline < ms),
+    strictLabs: of.strictLabs,
+    listNewlyDue: ({submission, notGraded = [], overdue = []}, ms) => notGraded.filter(lab =>
+      !overdue.includes(lab) && findDeadlineMs(rowOf.get(submission)!, lab, of) < ms),
     absent: unknown.filter(row => !isNobody(row)).map(({name}) => name)
       .filter(name => run.shard === undefined || mine.has(name)),
     unreached: unknown.filter(row => !isNobody(row)).map(row => gradeOfNobody(row, of)),
@@ -212,29 +215,23 @@ export function knownDueDates(
   if (known.runs.length === 0) return () => undefined;
   const runs = [...runsWithMembers(known.runs), run];
   const people = knownPeople ?? new People(runs, known);
-  const of = classOf(runs, {handIns: known, people, teams: people.rows});
+  const of = classOf({runs, handIns: known, people, teams: people.rows});
   return submission => {
     const owners = people.ownersBehind(submission, run);
-    const rows = people.rows.filter(row => row.people.some(person => owners.includes(person)));
+    const hasOwner = (row: Row): boolean => row.people.some(person => owners.includes(person));
+    const rows = people.rows.filter(hasOwner).flatMap(splitRow).filter(hasOwner);
     const stated = studentsOf(submission);
     if (rows.length === 0 || owners.length < stated.length) return undefined;
     const dates = rows.map(row => dueFor(row, of));
     return {
       entries: dates.flatMap(({entries}) => entries),
-      sectionsFor: lab => {
-        const ofRoster = stated.flatMap(listedSections);
-        return dates.flatMap(({sectionsFor}) => {
-          const sections = [...ofRoster, ...sectionsFor(lab)];
-          return sections.length === 0 ? NO_SECTION : sections;
-        });
-      },
+      sectionsFor: lab =>
+        [...stated.flatMap(listedSections), ...dates.flatMap(({sectionsFor}) => sectionsFor(lab))],
     };
   };
 }
 
-function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
-  readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
-}): Class {
+function classOf({runs, handIns, people, teams}: StoredClass): Class {
   const run = runs.at(-1)!;
   const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
   const entries = new StaffEntries(handIns.acts, people, run.policy);
@@ -249,8 +246,6 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
     isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
     people,
-    labsByName: new Map(handIns.submissions.map(name =>
-      [name, handIns.of(name).flatMap(({asked}) => asked)])),
   };
 }
 
@@ -273,9 +268,14 @@ function gradedFiles(handIns: readonly HandIn[], lab: number): string {
 }
 
 /** The members of a group share a row only while nothing is one member's own. */
-function needsOwnRows(team: Row, {entries, comments, extras, reach}: Class): boolean {
+function needsOwnRows(team: Row, of: Class): boolean {
   if (team.people.length < 2) return false;
-  const [first, ...others] = splitRow(team).map(row => joinSettings(reach.settingsFor(row)));
+  const {labs, entries, comments, extras, reach} = of;
+  // Partners so far may have other teams in a lab that they have not handed in.
+  const openLabs = labs.map(({lab}) => lab)
+    .filter(lab => !team.handIns.some(({asked}) => asked.includes(lab)));
+  const [first, ...others] = [team, ...splitRow(team)].map(row =>
+    [joinSettings(reach.settingsFor(row)), openLabs.map(lab => findDeadlineMs(row, lab, of))]);
   if (others.some(settings => !isDeepStrictEqual(settings, first))) return true;
   return entries.adjustmentsFor(team).some(({lab, points}) => lab === undefined || points !== 0) ||
     !comments.areEqualFor(team.people) ||

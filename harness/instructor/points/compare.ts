@@ -5,6 +5,7 @@
  * Read next: point-changes.ts, which compares.
  */
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
+import {signed} from '../reports/remarks';
 import {EXTRAS} from './extras';
 import {roundPoints, sumOf} from './grade';
 import type {Grade} from './grade';
@@ -79,9 +80,10 @@ function changesOf(old: Grade, fresh: Grade): readonly string[] {
     ...labChanges(old, fresh), ...settledChanges(old, fresh),
   ];
   if (old.total === fresh.total && whys.length === 0) return [];
+  const change = signed(roundPoints(fresh.total - old.total));
   const files = old.digest === fresh.digest ? [] : ['the submission itself has changed'];
   return [
-    `${fresh.submission}  ${old.total} -> ${fresh.total}  (${signed(fresh.total - old.total)})`,
+    `${fresh.submission}  ${old.total} -> ${fresh.total}  (${change})`,
     ...[...files, ...whys].map(why => `    ${why}`),
   ];
 }
@@ -121,9 +123,4 @@ function settledChanges(old: Grade, fresh: Grade): readonly string[] {
       : `set to ${fresh.override.points} by hand: ${fresh.override.why}`);
   }
   return lines;
-}
-
-function signed(change: number): string {
-  const rounded = roundPoints(change);
-  return rounded > 0 ? `+${rounded}` : String(rounded);
 }

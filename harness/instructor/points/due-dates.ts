@@ -7,6 +7,8 @@
  * nothing is late.
  * Read next: ./calendar.ts, for days; late-days.ts, which counts from these dates.
  */
+import {listedSections} from '../people/listed-sections';
+import type {Person} from '../people/register';
 import type {OwnDueDate} from './grade';
 import {daysLater, hoursLater} from './calendar';
 import {lastMomentMs, moveDueDate, onCourseClock} from './due-day';
@@ -21,8 +23,14 @@ export interface MoodleExtension extends Extension {
 }
 
 export interface DueFor {
+  /** The policy's entries that reach these students. */
   readonly entries: readonly StudentPolicy[];
   sectionsFor(lab: number): readonly string[];
+}
+
+export function listOwnSections({student}: Person): readonly string[] {
+  const sections = listedSections(student);
+  return sections.length === 0 ? [NO_SECTION] : sections;
 }
 
 /** Only the dates that differ from those of the class. @param labs by number. */

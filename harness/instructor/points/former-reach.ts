@@ -11,7 +11,6 @@ import {excusedByStudent} from '../journal/telling-runs';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
 import type {Policy, StudentPolicy} from './policy';
-import {teamIn} from './reach';
 import type {ReachedSettings} from './reach';
 import {StudentRules} from './student-rules';
 
@@ -26,14 +25,13 @@ export class FormerReach implements ReachedSettings {
   private readonly people: People;
   private readonly rules: StudentRules;
   private readonly excusedByName: ReadonlyMap<string, readonly number[]>;
-  private readonly labsByName: ReadonlyMap<string, readonly number[]>;
+  private readonly handIns: HandIns;
 
   constructor(policy: Policy, {runs, handIns, people, teams}: StoredClass) {
     this.people = people;
     this.rules = new StudentRules(policy, teams);
     this.excusedByName = excusedByStudent([...runs, ...handIns.lists], teams);
-    this.labsByName = new Map(handIns.submissions.map(name =>
-      [name, handIns.of(name).flatMap(({asked}) => asked)]));
+    this.handIns = handIns;
   }
 
   settingsFor(row: Row): readonly StudentPolicy[] {
@@ -42,15 +40,16 @@ export class FormerReach implements ReachedSettings {
     return [...entries.map(({labs: _extensions, ...entry}) => entry), {excused}];
   }
 
-  extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
+  extensionsFor(team: readonly Person[], lab: number, row: Row): readonly StudentPolicy[] {
+    const ofLab = row.handIns.filter(({asked}) => asked.includes(lab));
     const names = new Set([
-      ...row.handIns.filter(({asked}) => asked.includes(lab)).map(({submission}) => submission),
-      ...row.names.filter(name => this.labsByName.get(name)?.includes(lab) !== true),
+      ...ofLab.map(({submission}) => submission),
+      ...row.names.filter(name => !this.handIns.of(name).some(({asked}) => asked.includes(lab))),
     ]);
-    const students = teamIn(row, lab, this.people).flatMap(({student}) => student ?? []);
+    const students = team.flatMap(({student}) => student ?? []);
     // Gradings before schema 8 missed an extension under a partner's id.
-    const handIns = row.handIns.filter(({schema = 0}) => schema >= 8);
-    const ofPartners = teamIn({...row, handIns}, lab, this.people)
+    const ofPartners = ofLab.filter(({schema = 0}) => schema >= 8)
+      .flatMap(handIn => this.people.ownersOf(handIn))
       .filter(partner => !row.people.includes(partner))
       .flatMap(({student = {}}) => this.rules.extensionsUnderOwnName(student, lab));
     return [...this.rules.extensionsFor({names: [...names], students}, lab), ...ofPartners];

@@ -47,13 +47,12 @@ export function gradeAlone(
 ): Grade {
   const {labs: asked, policy, dueFor, handInsOf} = options;
   const {entries, sectionsFor} = dueFor ?? dueRulesAlone(submission, policy);
-  const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
+  const {name, student, students, submittedAt, submittedAtByLab, excused = []} = submission;
   const {labs, labFiles, slips, slipCode: _code, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
   const settled = settle({
-    entries: [...entries, ...findWorksheetDates(submission, options)], sectionsFor,
+    entries: [...entries, {excused}, ...findWorksheetDates(submission, options)], sectionsFor,
     answers: new ExtraResults(policy, [named]).sharedBy(named), typeErrors: found.typeErrors,
-    ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
       const time = stated === undefined

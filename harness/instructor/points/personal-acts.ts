@@ -1,8 +1,8 @@
 /**
  * The extensions that the journal's acts give to each student.
  *
- * Promises: an extension holds for everybody who handed in that lab together. A student's newest
- * extension of a lab replaces the earlier one. Her date in Moodle's worksheet counts beside it.
+ * Promises: an extension holds for the team of that lab. A student's newest extension of a lab
+ * replaces the earlier one. Her date in Moodle's worksheet counts beside it.
  * Read next: staff-entries.ts, for points by hand; row-grade.ts, which asks.
  */
 import type {StudentPolicy} from './policy';
@@ -13,7 +13,6 @@ import type {Person} from '../people/register';
 import type {WorksheetEntry} from '../journal/worksheets';
 import type {MoodleExtension} from './due-dates';
 import {findMoodleEntries} from './moodle-dates';
-import {teamIn} from './reach';
 import type {ReachedSettings} from './reach';
 
 export class PersonalActs {
@@ -32,8 +31,7 @@ export class PersonalActs {
   }
 
   /** The extensions of one lab, in the form of a policy's entries. */
-  extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
-    const team = teamIn(row, lab, this.people);
+  extensionsFor(team: readonly Person[], lab: number, row: Row): readonly StudentPolicy[] {
     const given = [
       ...team.flatMap(person => this.extensions.get(person) ?? []),
       ...row.people.flatMap(person => this.kept.get(person) ?? []),

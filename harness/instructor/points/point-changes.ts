@@ -2,7 +2,8 @@
  * Compares two states of a class: whose points differ, and why.
  *
  * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
- * row is no change. Every cell that a gradebook could get is compared.
+ * row is no change. Every cell that a gradebook could get is compared. A missed lab's 0 is no
+ * change if it comes from the lab's first grading, or from a date that has passed.
  * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
 import {gradedExtras} from './extras';
@@ -10,7 +11,6 @@ import {roundPoints, settledPoints, sumOf} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
 import type {ClassGrades} from './class-grades';
-import type {Policy} from './policy';
 import {mayHaveSameName} from '../people/id-history';
 import {certainKeysOf} from '../people/identity-keys';
 import type {Person} from '../people/register';
@@ -25,19 +25,20 @@ export interface StudentPoints {
   readonly ids?: readonly string[];
   /** Names of the student's submissions. */
   readonly submissions: readonly string[];
-  /** Points by 'lab 1', 'quiz' or the name of a column. */
+  /** Points by 'lab 1', 'quiz' or the name of a column. A missed lab has no cell here. */
   readonly cells: ReadonlyMap<string, number>;
   readonly total: number | undefined;
   readonly isHeld: boolean;
   readonly grade: Grade;
-  /** The version of the rules that settled these points. */
-  readonly rulesVersion?: Policy['rulesVersion'] | undefined;
+  readonly source: Pick<ClassGrades, 'run' | 'strictLabs' | 'listNewlyDue'>;
 }
 
 /** One side is absent if the student has joined the class, or left it. */
 export interface StudentPair {
-  readonly before?: StudentPoints;
+  readonly before?: StudentPoints | undefined;
   readonly after?: StudentPoints;
+  /** The labs that could be missed in both states of the class. */
+  readonly strictLabs: readonly number[];
 }
 
 export interface PointChange {
@@ -58,7 +59,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
-      grade, ids: person.ids, rulesVersion: classGrades.run.policy.rulesVersion,
+      grade, source: classGrades, ids: person.ids,
     }));
   }) ?? [];
 }
@@ -111,10 +112,11 @@ export function pairStudents(
     const isListed = (old.who.student?.id ?? old.who.student?.email) !== undefined;
     if (!isListed && old.submissions.every(name => current.has(name))) unpaired.delete(old);
   }
+  const strictLabs = (before[0]?.source.strictLabs ?? [])
+    .filter(lab => after[0]?.source.strictLabs.includes(lab));
   return [
-    ...after.map(one => (partners.has(one) ? {before: partners.get(one)!, after: one}
-      : {after: one})),
-    ...[...unpaired].map(one => ({before: one})),
+    ...after.map(now => ({before: partners.get(now), after: now, strictLabs})),
+    ...[...unpaired].map(old => ({before: old, strictLabs})),
   ];
 }
 
@@ -144,16 +146,28 @@ function pairCorrectedIds(
   return pairs;
 }
 
-export function changesIn({before, after}: StudentPair): readonly PointChange[] {
+export function changesIn({before, after, strictLabs}: StudentPair): readonly PointChange[] {
   const student = (after ?? before)!;
-  const cells = new Set([...before?.cells.keys() ?? [], ...after?.cells.keys() ?? []]);
-  const changes = [...cells]
-    .map(cell => ({student, cell, before: before?.cells.get(cell), after: after?.cells.get(cell)}))
+  const was = addZeros(before, after, strictLabs);
+  const is = addZeros(after, before, strictLabs);
+  const changes = [...new Set([...was.keys(), ...is.keys()])]
+    .map(cell => ({student, cell, before: was.get(cell), after: is.get(cell)}))
     .filter(change => change.before !== change.after);
   const explained = changes.reduce((sum, one) => sum + (one.after ?? 0) - (one.before ?? 0), 0);
   const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
   return rest === 0 ? changes
     : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
+}
+
+/** Returns her cells, with each missed lab that has not merely become due since the other state. */
+function addZeros(
+  own: StudentPoints | undefined, other: StudentPoints | undefined, strictLabs: readonly number[],
+): ReadonlyMap<string, number> {
+  if (own === undefined) return new Map();
+  const missed = (own.grade.missed ?? []).filter(lab => strictLabs.includes(lab));
+  const ms = Date.parse(own.source.run.at ?? '');
+  const moved = missed.filter(lab => !other?.source.listNewlyDue(other.grade, ms).includes(lab));
+  return new Map([...moved.map(lab => [`lab ${lab}`, 0] as const), ...own.cells]);
 }
 
 interface GradePair {
@@ -171,6 +185,15 @@ export function pairGrades(before: ClassGrades, after: ClassGrades): readonly Gr
   }
   return [...pairs].sort(([a], [b]) => (a.submission < b.submission ? -1 : 1))
     .map(([, pair]) => pair);
+}
+
+/** True if a student's files now have other points or other failures in this lab. */
+export function isRejudged({before, after}: StudentPair, lab: number): boolean {
+  const [old, now] = [before, after].map(side => side?.grade.labs.find(own => own.lab === lab));
+  if (old === undefined || now === undefined || old.checksum !== now.checksum) return false;
+  const describe = ({points, scenarios}: LabGrade): string =>
+    [points, ...scenarios.flatMap(({name, verdict, reason}) => [name, verdict, reason])].join();
+  return describe(old) !== describe(now);
 }
 
 interface LabReason {

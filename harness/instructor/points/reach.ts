@@ -32,7 +32,8 @@ import type {Policy, StudentPolicy} from './policy';
 export interface ReachedSettings {
   /** Overrides, holds, excuses and excused days. */
   settingsFor(row: Row): readonly StudentPolicy[];
-  extensionsFor(row: Row, lab: number): readonly StudentPolicy[];
+  /** Only the policies that older kits have stored need the row. */
+  extensionsFor(team: readonly Person[], lab: number, row: Row): readonly StudentPolicy[];
   /** The most excused days that a group or any of its members has. */
   excusedDaysOf(group: readonly Person[], names: readonly string[]): number;
 }
@@ -46,16 +47,21 @@ interface Members {
 /** One setting of an entry, with the students whom the entry names for it. */
 export interface Grant extends Members {
   readonly entry: NamedEntry<Person>;
-  readonly setting: Pick<StudentPolicy, 'override' | 'held' | 'excused'>;
+  readonly setting: Pick<StudentPolicy, 'override' | 'held' | 'excused' | 'excusedDays'>;
   readonly reached: readonly Person[];
 }
 
-/** Returns the row's students, and everybody who has handed in this lab with them. */
-export function teamIn(
-  {people: own, handIns}: Pick<Row, 'people' | 'handIns'>, lab: number, people: People,
-): readonly Person[] {
-  const ofLab = handIns.filter(({asked}) => asked.includes(lab));
-  return [...new Set([...own, ...ofLab.flatMap(handIn => people.ownersOf(handIn))])];
+/**
+ * Returns the row's team in one lab: the students who have handed it in together. Until they have,
+ * that is the declared team. Without a declaration, it is the partners in every submission so far.
+ */
+export function teamIn(row: Row, lab: number, people: People): readonly Person[] {
+  const ofLab = row.handIns.filter(({asked}) => asked.includes(lab));
+  if (ofLab.length === 0 && !people.teams.isDeclared(lab)) return (row.team ?? row).people;
+  const members = ofLab.length === 0
+    ? row.people.flatMap(person => people.teams.teamOf(person, lab)?.members ?? [])
+    : ofLab.flatMap(handIn => people.ownersOf(handIn));
+  return [...new Set([...row.people, ...members])];
 }
 
 export class Reach implements ReachedSettings {
@@ -66,7 +72,7 @@ export class Reach implements ReachedSettings {
   private readonly rowByPerson: ReadonlyMap<Person, Row>;
   private readonly membersByNameAndLab = new Map<string, Members>();
 
-  constructor(policy: Policy, private readonly people: People, journal: HandIns) {
+  constructor(policy: Policy, people: People, journal: HandIns) {
     const hasEntries = Object.keys(policy.students).length > 0;
     this.resolver = classResolver(people, hasEntries ? listAbsentTeams(people, journal) : []);
     this.entries = resolveEntries(policy, this.resolver).filter(hasEffect);
@@ -75,25 +81,14 @@ export class Reach implements ReachedSettings {
     this.grants = this.entries.flatMap(entry => this.grantsOf(entry));
   }
 
-  settingsFor(row: Row): readonly StudentPolicy[] {
-    const [person] = row.people;
-    const own = this.grantsFor(person!);
-    const {people: partners} = row.team ?? row;
-    const days = this.entries
-      .filter(({settings}) => settings.excusedDays !== undefined)
-      .filter(entry => this.membersIn(entry).named.some(one => partners.includes(one)))
-      .map(({settings}) => settings.excusedDays!);
-    return [
-      ...own.map(({setting}) => setting),
-      {excused: this.rosterExcuses.get(person!) ?? [], excusedDays: Math.max(0, ...days)},
-    ];
+  settingsFor({people: [person]}: Row): readonly StudentPolicy[] {
+    const granted = this.grantsFor(person!).map(({setting}) => setting);
+    return [...granted, {excused: this.rosterExcuses.get(person!) ?? []}];
   }
 
-  extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
-    const entries = this.entries.filter(({settings}) => settings.labs?.[lab] !== undefined);
-    if (entries.length === 0) return [];
-    const team = teamIn(row.team ?? row, lab, this.people);
-    return entries
+  extensionsFor(team: readonly Person[], lab: number): readonly StudentPolicy[] {
+    return this.entries
+      .filter(({settings}) => settings.labs?.[lab] !== undefined)
       .filter(entry => this.membersIn(entry, lab).named.some(one => team.includes(one)))
       .map(({settings}) => ({labs: {[lab]: settings.labs![lab]!}}));
   }
@@ -113,7 +108,9 @@ export class Reach implements ReachedSettings {
     const clear = this.grants.filter(({isOfChangedTeam}) => !isOfChangedTeam);
     const isNamed = (person: Person, {setting}: Grant): boolean =>
       clear.some(other => other.named.includes(person) && hasSameEffect(other.setting, setting));
+    // Excused days belong to a submission, so partners are meant to share them.
     return this.grants
+      .filter(({setting, isOfChangedTeam}) => isOfChangedTeam || setting.excusedDays === undefined)
       .map(grant => ({grant, unnamed: grant.reached.filter(person => !isNamed(person, grant))}))
       .filter(({unnamed}) => unnamed.length > 0);
   }
@@ -138,22 +135,26 @@ export class Reach implements ReachedSettings {
   }
 
   private grantsOf(entry: NamedEntry<Person>): readonly Grant[] {
-    const {override, held, excused = []} = entry.settings;
+    const {override, held, excused = [], excusedDays = 0} = entry.settings;
     const grant = (setting: Grant['setting'], lab?: number): Grant => {
       const members = this.membersIn(entry, lab);
-      return {entry, setting, ...members, reached: this.widen(entry, members.named)};
+      return {entry, setting, ...members, reached: this.widen(entry, setting, members)};
     };
     return [
       ...override === undefined ? [] : [grant({override})],
       ...held === undefined ? [] : [grant({held})],
       ...excused.map(lab => grant({excused: [lab]}, lab)),
+      ...excusedDays === 0 ? [] : [grant({excusedDays})],
     ];
   }
 
   /** Adds a student's constant partners, who have shared every submission with her. */
-  private widen({kind, settings}: NamedEntry<Person>, named: readonly Person[]): readonly Person[] {
-    if (kind === 'team' || settings.alone === true) return named;
-    return this.rowByPerson.get(named[0]!)?.people ?? named;
+  private widen(
+    {kind, settings}: NamedEntry<Person>, {excusedDays}: Grant['setting'], {named}: Members,
+  ): readonly Person[] {
+    if (excusedDays === undefined && (kind === 'team' || settings.alone === true)) return named;
+    const widened = named.flatMap(person => this.rowByPerson.get(person)?.people ?? person);
+    return [...new Set(widened)];
   }
 
   private membersIn(entry: NamedEntry<Person>, lab?: number): Members {
@@ -194,7 +195,7 @@ function listAbsentTeams(people: People, {runs}: HandIns): readonly TeamName<Per
 
 /** The reason for a hold or an override makes no difference. */
 function hasSameEffect(one: Grant['setting'], other: Grant['setting']): boolean {
-  const describe = ({override, held, excused}: Grant['setting']): unknown =>
-    definedFields({points: override?.points, isHeld: held && true, excused});
+  const describe = ({override, held, ...excuses}: Grant['setting']): unknown =>
+    definedFields({points: override?.points, isHeld: held && true, ...excuses});
   return isDeepStrictEqual(describe(one), describe(other));
 }

@@ -10,7 +10,7 @@ import type {LabFound} from '../grader/found';
 import {withSources} from './account-sources';
 import {roundPoints} from './grade';
 import type {Grade} from './grade';
-import type {StudentPolicy} from './policy';
+import {listOwnSections} from './due-dates';
 import type {DueFor} from './due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
@@ -21,6 +21,7 @@ import type {Waiting} from './missed-labs';
 import type {People, Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './personal-acts';
+import {teamIn} from './reach';
 import type {ReachedSettings} from './reach';
 import {findRefusals} from './refusals';
 import {sectionsIn} from '../people/sections';
@@ -46,8 +47,6 @@ export interface Class {
   readonly acts: PersonalActs;
   readonly entries: StaffEntries;
   readonly comments: StaffComments;
-  /** The labs that were handed in under each submission's name, by anybody. */
-  readonly labsByName: ReadonlyMap<string, readonly number[]>;
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */
   readonly nowMs: number;
@@ -170,20 +169,23 @@ function describedBy(handIns: readonly HandIn[]): Grading {
   return good.findLast(({digest}) => digest === newest) ?? good.at(-1) ?? gradings.at(-1)!;
 }
 
-function entriesFor(row: Row, {labs, reach, acts}: Class): readonly StudentPolicy[] {
-  const extensions = labs.flatMap(({lab}) =>
-    [...reach.extensionsFor(row, lab), ...acts.extensionsFor(row, lab)]);
-  return [...reach.settingsFor(row), ...extensions];
+/** Each lab's due date comes from that lab's team. */
+export function dueFor(row: Row, {labs, reach, acts, people}: Class): DueFor {
+  const extensions = labs.flatMap(({lab}) => {
+    const team = teamIn(row, lab, people);
+    return [...reach.extensionsFor(team, lab, row), ...acts.extensionsFor(team, lab, row)];
+  });
+  const sectionsFor = (lab: number): readonly string[] => {
+    const hasHandIn = row.handIns.some(({asked}) => asked.includes(lab));
+    if (hasHandIn) return sectionsIn(row.team ?? row, lab);
+    return [...new Set(teamIn(row, lab, people).flatMap(listOwnSections))];
+  };
+  return {entries: [...reach.settingsFor(row), ...extensions], sectionsFor};
 }
 
-export function dueFor(row: Row, of: Class): DueFor {
-  return {entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(row.team ?? row, lab)};
-}
-
-/** The moment after which each of these labs is overdue for a row. */
-export function deadlinesMs(row: Row, labs: readonly number[], of: Class): readonly number[] {
-  return labs.map(lab =>
-    (of.strictLabs.includes(lab) ? deadlineMs(lab, dueFor(row, of), of.run.policy) : Infinity));
+/** The moment after which a lab is overdue for a row. */
+export function findDeadlineMs(row: Row, lab: number, of: Class): number {
+  return of.strictLabs.includes(lab) ? deadlineMs(lab, dueFor(row, of), of.run.policy) : Infinity;
 }
 
 function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
@@ -216,8 +218,7 @@ function settledFor(
   const missing = ofClass.filter(({lab}) =>
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
   const notGraded = missing.map(({lab}) => lab);
-  const deadlines = deadlinesMs(row, notGraded, of);
-  const overdue = missing.filter((_, n) => deadlines[n]! < of.nowMs);
+  const overdue = missing.filter(({lab}) => findDeadlineMs(row, lab, of) < of.nowMs);
   const missed = overdue.map(({lab}) => lab)
     .filter(lab => row.maybeAlso.length === 0 && !isHandedIn(row, lab, of));
   const refusals = findRefusals(row.handIns, ofClass.map(({lab}) => lab))
@@ -229,7 +230,7 @@ function settledFor(
     .map(account => withSources(account, {row, dueFor: dates, of}));
   const comments = of.comments.forRow(row, settled);
   // A student without any grade also counts the labs that can never become overdue.
-  const undated = missing.filter((_, n) => deadlines[n] === Infinity);
+  const undated = missing.filter(({lab}) => findDeadlineMs(row, lab, of) === Infinity);
   const unearned = settled.labs.length === 0 ? [...overdue, ...undated] : overdue;
   return {
     ...settled, ...notGraded.length === 0 ? {} : {notGraded},

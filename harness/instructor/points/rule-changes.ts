@@ -78,7 +78,7 @@ const CHANGES_IN_3: readonly RuleChange[] = [
 export function explainNewRules(
   before: readonly StudentPoints[], after: ClassGrades | undefined,
 ): readonly string[] {
-  const [{rulesVersion: from} = {}] = before;
+  const from = before[0]?.source.run.policy.rulesVersion;
   const to = after?.run.policy.rulesVersion;
   if (after === undefined || before.length === 0 || (from ?? 1) >= (to ?? 1)) return [];
   const now = pointsByStudent(after);

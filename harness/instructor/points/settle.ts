@@ -16,6 +16,7 @@ import {hasRules3} from './policy';
 import type {Policy, StudentPolicy} from './policy';
 import type {Adjustment} from '../journal/acts';
 import {ownDueDates, withDueDates} from './due-dates';
+import type {DueFor} from './due-dates';
 import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
@@ -33,18 +34,12 @@ export interface LabHandIn extends Omit<HandedIn, 'grade'> {
   readonly found: LabFound;
 }
 
-export interface Unsettled {
-  /** The policy's entries for the students who handed this in: reach.ts finds them. */
-  readonly entries: readonly StudentPolicy[];
-  /** Tutor groups that they were in when a lab was handed in, and are in now. */
-  sectionsFor(lab: number): readonly string[];
+export interface Unsettled extends DueFor {
   /** The labs are in order, and each has its hand-ins, the newest last. */
   readonly labs: readonly (readonly LabHandIn[])[];
   /** These count, unless errors cost points and the hand-ins have their own. */
   readonly typeErrors: readonly string[];
   readonly isCourse?: boolean;
-  /** Numbers of labs from which the roster excuses the student; the policy may name others. */
-  readonly excused?: readonly number[];
   /** The student's lines in the lists of an exam and a hunt. */
   readonly answers?: AnswersByKind;
   /** Points by hand, the oldest first. */
@@ -103,9 +98,8 @@ function withTimes(
 }
 
 function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
-  const {entries, sectionsFor, labs, excused: byRoster = [], answers = {}} = unsettled;
-  const {excused: byPolicy = [], excusedDays = 0, override, held} = joinSettings(entries);
-  const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
+  const {entries, sectionsFor, labs, answers = {}} = unsettled;
+  const {excused = [], excusedDays = 0, override, held} = joinSettings(entries);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
   const ownPolicy = withDueDates(policy, own);

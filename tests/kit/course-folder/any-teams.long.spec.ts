@@ -1,5 +1,5 @@
 /**
- * Four laws about whose grade is whose, on drawn terms with changing teams.
+ * Laws about whose grade is whose, on drawn terms with changing teams.
  *
  * No law computes points. Each compares two courses, two moments, or two files.
  * random-runs.ts says how to draw more.
@@ -7,9 +7,14 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
+import {strFromU8, unzipSync} from 'fflate';
+import fs from 'node:fs';
 import sinon from 'sinon';
 import {Exports} from './agreeing-exports';
-import {drawTeamTerms, makeTermWithNewPartners} from './drawn-teams';
+import {
+  drawTeamTerms, makeTermWithAbsentPair, makeTermWithAbsentPairs, makeTermWithLatePairs,
+  makeTermWithNewPartners,
+} from './drawn-teams';
 import type {Download, Step, TeamTerm} from './drawn-teams';
 import {randomRuns, SEED} from './random-runs';
 import {nameFolder, STUDENTS} from './team-files';
@@ -79,7 +84,7 @@ function expectSame(actual: string, expected: string, student: string): void {
   if (actual !== expected) expect.fail(`${student} has {${actual}}, and not {${expected}}`);
 }
 
-function describeStanding({cells, total, rulings}: Standing): string {
+function describeStanding({cells, total, rulings}: Omit<Standing, 'missed'>): string {
   const parts = Object.entries(cells).map(([cell, points]) => `${cell}: ${points}`);
   return [...parts.sort(), `total: ${total ?? 'none'}`, ...rulings].join(', ');
 }
@@ -117,14 +122,19 @@ interface Move {
   readonly after: Standing;
 }
 
+function readWithZeros({cells, missed}: Standing): Standing['cells'] {
+  return {...Object.fromEntries(missed.map(lab => [`lab ${lab}`, 0])), ...cells};
+}
+
 function expectPrintedMoves(printed: string, {step, who, before, after}: Move): void {
   // The marker sees the effect of a save on the page.
   if (step.type === 'entry for the group') return;
   const label = `${NAMES[who]} (${idOf(who)})`;
-  const cells = new Set([...Object.keys(before.cells), ...Object.keys(after.cells)]);
-  const moved = [...cells].filter(cell => before.cells[cell] !== after.cells[cell]);
+  const [was, is] = [readWithZeros(before), readWithZeros(after)];
+  const cells = new Set([...Object.keys(was), ...Object.keys(is)]);
+  const moved = [...cells].filter(cell => was[cell] !== is[cell]);
   for (const cell of moved) {
-    const [from = 'none', to = 'none'] = [before.cells[cell], after.cells[cell]];
+    const [from = 'none', to = 'none'] = [was[cell], is[cell]];
     const isInTable = step.type === 'download' && cell === `lab ${step.lab}` && from === 'none';
     if (!isInTable) expect(printed).to.include(`${label}  ${cell}: ${from} -> ${to}`);
   }
@@ -189,6 +199,49 @@ function expectAgreeingExports(term: TeamTerm, route: Route): Promise<void> {
   });
 }
 
+/** The drawn extensions have ended before the trial's clock starts, so these are much longer. */
+function expectExtensionsToLiftZeros(term: TeamTerm): Promise<void> {
+  return withStaff(new TeamStaff(term, 'declaration'), async staff => {
+    await staff.enterTerm();
+    for (const lab of [1, 2]) {
+      const listZeros = (): readonly number[] => {
+        const gradebook = staff.trial.gradebook();
+        return STUDENTS.filter(who => gradebook[idOf(who)]?.split(',')[lab - 1] === '0');
+      };
+      for (const [index, team] of term.teamsByLab[lab]!.entries()) {
+        const before = listZeros();
+        const type = index % 2 === 0 ? 'extension' : 'extra days';
+        const printed = await staff.take({type, who: team[0]!, lab, amount: 90});
+        expect(listZeros(), `the students with 0 in lab ${lab}`)
+          .to.deep.equal(before.filter(who => !team.includes(who)));
+        for (const who of before.filter(member => team.includes(member))) {
+          expect(printed).to.include(`(${idOf(who)})  lab ${lab}: 0 -> `);
+        }
+      }
+    }
+  });
+}
+
+function expectZipToIgnoreMidterm(term: TeamTerm): Promise<void> {
+  return withStaff(new TeamStaff(term, 'worksheet', {formats: ['feedback']}), async staff => {
+    const last = term.steps.findLast((step): step is Download => step.type === 'download')!;
+    const points = new RegExp(`id="lab-${last.lab}".*?class="count">(.*?)<`, 's');
+    const readZip = async (): Promise<readonly string[]> => {
+      staff.trial.reports = ['html'];
+      await staff.take(last);
+      staff.trial.reports = [];
+      const zip = staff.trial.at('course/results/feedback.zip');
+      if (!fs.existsSync(zip)) return [];
+      return Object.entries(unzipSync(fs.readFileSync(zip)))
+        .map(([name, page]) => `${name}: ${points.exec(strFromU8(page))?.[1]}`).sort();
+    };
+    await staff.enterTerm();
+    const before = await readZip();
+    for (const who of STUDENTS) await staff.take({type: 'midterm', who, lab: 1, amount: who});
+    expect(await readZip()).to.deep.equal(before);
+  });
+}
+
 describe('any term with changing teams', () => {
   beforeEach(() => void tickOnEachLook());
   afterEach(() => sinon.restore());
@@ -210,6 +263,16 @@ describe('any term with changing teams', () => {
       const expected = await enterWithPlainRosters(term);
       for (const route of OTHER_ROUTES) await expectSameStandings(term, route, expected);
     }));
+
+  it('lifts the 0 of a whole team while its extension runs, and of nobody else', () => {
+    const examples = [makeTermWithAbsentPair(), makeTermWithAbsentPairs()];
+    return checkTerms({...termsForAnyRoute, examples}, 4, expectExtensionsToLiftZeros);
+  });
+
+  it('has the same points of a lab in feedback.zip after a midterm', () => {
+    const examples = [makeTermWithLatePairs()];
+    return checkTerms({...termsForAnyRoute, examples}, 3, expectZipToIgnoreMidterm);
+  });
 
   for (const route of ['worksheet', 'declaration on Canvas'] as const) {
     it(`has the same points in all exports by the route "${route}"`, () =>

@@ -185,7 +185,7 @@ describe('a decision of a course', () => {
   });
 
   it('to withdraw holds after a merge, a regrade and the download, until undone', async () => {
-    expect(await withdraw('cleo')).to.include('Dan Roe (s103)  lab 1: 7 -> none')
+    expect(await withdraw('cleo')).to.include('Dan Roe (s103)  lab 1: 7 -> 0')
       .and.include('Lab 1 now counts as not handed in, with 0 points.');
     goTo('copy');
     trial.corrections[1] = 1;

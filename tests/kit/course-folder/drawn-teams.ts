@@ -172,6 +172,32 @@ function makeUploads(
   });
 }
 
+/** The pairs are late, and change after lab 1. The new pair of 1 and 3 hands in nothing. */
+export function makeTermWithAbsentPair(): TeamTerm {
+  const newPairs = [[0, 2], [4], [1, 3]];
+  return {
+    teamsByLab: {1: PAIRS, 2: newPairs, 3: newPairs},
+    alone: [],
+    steps: [
+      {type: 'download', lab: 1, uploads: makeUploads(1, PAIRS, ['id', 'id', 'id'])},
+      {type: 'download', lab: 2, uploads: makeUploads(2, newPairs.slice(0, 2), ['id', 'id'])},
+    ],
+  };
+}
+
+/** The pairs of lab 1 have new partners in lab 2, in which only student 4 hands in. */
+export function makeTermWithAbsentPairs(): TeamTerm {
+  const term = makeTermWithAbsentPair();
+  const uploads = makeUploads(2, [[4]], ['id']);
+  return {...term, steps: term.steps.with(1, {type: 'download', lab: 2, uploads})};
+}
+
+/** The pairs are late, and each shares one grade until a midterm. */
+export function makeTermWithLatePairs(): TeamTerm {
+  const {steps} = makeTermWithAbsentPair();
+  return {teamsByLab: {1: PAIRS, 2: PAIRS, 3: PAIRS}, alone: [], steps: steps.slice(0, 1)};
+}
+
 /** Excuses and an extension for lab 1 must not reach the partners of lab 2. Few draws have this. */
 export function makeTermWithNewPartners(): TeamTerm {
   const [early, late] = [[[0, 1], [2], [3], [4]], [[0, 2], [3, 4]]];

@@ -30,9 +30,9 @@ describe('a late submission without the partner', () => {
     await course.grade(1, 'joint', {roster, at: handedInOn(3)});
   }
 
-  async function handInAlone(lab = 1): Promise<void> {
+  function handInAlone(lab = 1): Promise<string> {
     course.handIn('solo/s100', 10);
-    await course.grade(lab, 'solo', {at: handedInOn(4)});
+    return course.grade(lab, 'solo', {at: handedInOn(4)});
   }
 
   function ageJournal(): void {
@@ -63,21 +63,13 @@ describe('a late submission without the partner', () => {
     expect(ada).to.include({total: 9, daysLeft: 1});
   });
 
-  it('is listed if it ends a shared excuse, also for a student with another one', async () => {
-    course.edit({students: {s100: {excused: [2]}, s101: {excused: [2, 3]}}});
+  it('ends a shared excuse, and the 0 that follows is printed', async () => {
+    course.edit({students: {s101: {excused: [2]}}});
+    course.handIn('lab2/s102', 5);
+    await course.grade(2, 'lab2');
     await handInTogether();
-    await handInAlone();
-    expect(matters()).to.match(/has split a group[^:]*: s100 \(excused from lab 3\) \[\w+]"/);
-  });
-
-  it('is not listed if it is within the grace period', async () => {
-    const late = {penaltyPerDay: 0.1, graceMinutes: 30};
-    course.edit({late, students: {s101: {excused: [3]}}});
-    await handInTogether();
-    course.handIn('solo/s100', 10);
-    const at = new Date(Date.parse(course.open().policy.labs[2]!.due!) + 60_000).toISOString();
-    await course.grade(2, 'solo', {at});
-    expect(matters()).to.not.include('split');
+    expect(await handInAlone()).to.include('(s100)  lab 2: none -> 0');
+    expect(matters()).to.not.include('excuse');
   });
 
   it('keeps the total of an older grading, whether the group had split or not', async () => {
@@ -99,12 +91,9 @@ describe('a late submission without the partner', () => {
     expect(adasTotal()).to.equal(9);
   });
 
-  it('is listed if it ends a shared override, but not for the partner\'s own exam', async () => {
-    course.write('course/exam/points.csv', 'student,right,questions\ns101,3,4\n');
-    course.edit({quiz: {points: 4}, students: {s101: {override: {points: 20, why: 'oral'}}}});
+  it('ends a shared override, and her new total is printed', async () => {
+    course.edit({students: {s101: {override: {points: 20, why: 'oral'}}}});
     await handInTogether();
-    expect(matters()).to.not.include('split');
-    await handInAlone();
-    expect(matters()).to.include('s100 (override)');
+    expect(await handInAlone()).to.include('(s100)  total: 20 -> 6');
   });
 });

@@ -124,6 +124,16 @@ describe('a lab\'s files for upload', () => {
     expect(readStatus()).to.include('have a personal part too');
   });
 
+  it('names each lab whose feedback a regrade has changed', async () => {
+    for (const lab of [1, 2, 3]) await grade(lab);
+    trial.corrections[1] = 1;
+    trial.corrections[3] = 1;
+    const advice = lastLine(await trial.regrade());
+    expect(advice).to.include('feedback.zip (lab 3)');
+    expect(advice.match(/course report \d/g)).to.deep.equal(['course report 1']);
+    expect(await report({labs: '1'})).to.include('feedback.zip (lab 1)').and.not.include('has new');
+  });
+
   it('fills in a fresh worksheet of an earlier lab, and puts it before the zip', async () => {
     await grade(1, writeWorksheet(1));
     await grade(2, writeWorksheet(2));

@@ -170,13 +170,6 @@ describe('in a course,', () => {
       expect(status()).to.include(OUTRANKED);
     });
 
-    it('about a former partner\'s excuse can be confirmed', async () => {
-      trial.edit({students: {s101: {excused: [3]}}});
-      await handIn('s100+s101', 8, 0);
-      await handIn('s100', 7, 2);
-      await confirm('has split a group');
-    });
-
     it('about a distant time or an override can be confirmed', async () => {
       trial.edit({students: {s100: {override: {points: 5, why: 'oral'}}}});
       trial.handIn('lab/s100', 8);

@@ -22,6 +22,8 @@ import {ADJUSTMENT, expectSaved, makeEdit, TrialPage} from './trial-page';
 export interface Standing {
   /** Points by 'lab 1', 'quiz' or 'midterm'. */
   readonly cells: Readonly<Record<string, number>>;
+  /** The gradebook has a 0 for these labs, which have no cell. */
+  readonly missed: readonly number[];
   readonly total: number | undefined;
   /** Each is 'hold', 'override', or an excuse such as 'excuse 1'. */
   readonly rulings: readonly string[];
@@ -88,7 +90,7 @@ export class TeamStaff {
       const rulings = (grade.excused ?? []).map(lab => `excuse ${lab}`).sort();
       if (grade.held !== undefined) rulings.push('hold');
       if (grade.override !== undefined) rulings.push('override');
-      return {cells: Object.fromEntries(cells), total, rulings};
+      return {cells: Object.fromEntries(cells), missed: grade.missed ?? [], total, rulings};
     });
   }
 
