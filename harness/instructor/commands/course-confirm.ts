@@ -72,7 +72,10 @@ function listLines(
   const finder = new StudentFinder(grades.people);
   const items = matters.flatMap(matter => findItems(code, matter));
   const lines = items.flatMap(({submission, labs}) => {
-    const grade = findHolder({code, submission, labs}, grades);
+    // Any student can hold the confirmation of an item without a submission.
+    const holder = grades.grades.find(one => (submission === undefined
+      ? one.labs.some(({lab}) => labs?.includes(lab) ?? true) : one.submission === submission));
+    const grade = holder ?? grades.grades[0];
     if (grade === undefined) return [];
     const points = {lab: chooseLab(grade, labs, grades), points: 0, reason: confirmationText(code)};
     return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
@@ -88,12 +91,6 @@ function findItems(code: string, matter: Matter): readonly CodedItem[] {
     /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
   if (isOfWhole) return [{code, submission: undefined, labs}];
   return codedItems.filter(item => item.code === code);
-}
-
-/** Any student can hold the confirmation of an item without a submission. */
-function findHolder({submission, labs}: CodedItem, {grades}: ClassGrades): Grade | undefined {
-  if (submission !== undefined) return grades.find(grade => grade.submission === submission);
-  return grades.find(grade => grade.labs.some(({lab}) => labs?.includes(lab) ?? true)) ?? grades[0];
 }
 
 /** A code counts in any lab, but a comment needs one. */

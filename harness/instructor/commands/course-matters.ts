@@ -11,7 +11,6 @@ import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
 import {conflictedCopies, notesOnConflictedFiles, notesOnSize} from '../course-folder/sharing';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
-import {dueDatesIn, worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
@@ -22,15 +21,15 @@ import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {
-  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
+  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, matterTexts, offerConfirmation,
+  summarizeItems,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
-import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {
-  describeHandIn, findClassMatters, findDoubledBonus, findOverriddenAdjustments, mapGradesByPerson,
+  describeHandIn, findClassMatters, findOverriddenAdjustments, mapGradesByPerson,
 } from './course-notes';
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
@@ -38,22 +37,20 @@ import {findCommonMatters} from './result-matters';
 import {findIgnoredSectionColumns} from './section-matters';
 import {findTeamMatters} from './team-matters';
 import {unreleasedChanges} from './unreleased';
-import {lastMomentMs} from '../points/due-day';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const findings = new Findings(course.resultsFolder);
   return [
-    ...asRepeated(findUnfinished(grades)), ...findUnmerged(course),
+    ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
     ...asHarmless(findReleaseMatters(course)), ...findCommonMatters(findings, grades),
-    ...findOutdatedMatters(course, grades), ...asHarmless(findUngradedLabs(course, grades)),
+    ...findOutdatedMatters(course, grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
     ...joinedMatter(course.classList().notes, 'students.csv',
       'Correct students.csv, and run: course report'),
     ...joinedMatter(course.classList().teamNotes ?? [], 'the teams',
       'Correct that file, and run: course report'),
     ...findIgnoredSectionColumns(course), ...findTeamMatters(grades),
-    ...findClassMatters(grades), ...findDoubledBonus(grades),
-    ...findOverriddenAdjustments(grades),
+    ...findClassMatters(grades), ...findOverriddenAdjustments(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
     ...asHarmless(findHousekeeping(course, findings, grades)),
   ];
@@ -93,6 +90,15 @@ function findUnfinished({waiting, acts}: ClassGrades): readonly Matter[] {
     return listingMatter(what, own.map(({submission}) => ({submission, labs: [Number(lab)]})),
       ['submission waits to be graded', 'submissions wait to be graded'], IN_TEXT);
   });
+}
+
+function findDamage(grades: ClassGrades): readonly Matter[] {
+  const lines = grades.journal?.damaged ?? [];
+  const what = 'These lines of results/journal.jsonl cannot be read, so points may be missing ' +
+    '(restore the file, or repeat the commands that they recorded)';
+  return listingMatter(what, lines.map(line => ({shown: String(line)})),
+    ['line of the journal is damaged', 'lines of the journal are damaged'], IN_TEXT)
+    .flatMap(matter => offerConfirmation(matter, {kind: 'damage', facts: lines}, grades));
 }
 
 function findUnmerged(course: CourseFolder): readonly Matter[] {
@@ -147,19 +153,6 @@ function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonl
     return summarized(notesOnOutdated(own, grades), items,
       [`submission needs ${need}`, `submissions need ${need}`]);
   });
-}
-
-function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly Matter[] {
-  const overdue = allLabs().filter(lab => {
-    const dates = dueDatesIn(policy, lab.number);
-    const isDue = dates.length > 0 && dates.every(date => lastMomentMs(date, policy) < Date.now());
-    return isDue && worthOf(policy, lab) > 0 && grades.labs.every(own => own.lab !== lab.number);
-  });
-  // Such a lab has no class page yet, so all other pages show it.
-  const items = overdue.map(({number}) => ({shown: `lab ${number}`}));
-  return listingMatter('Due, and not graded yet', items,
-    ['lab is due and not graded', 'labs are due and not graded'],
-    'Download the submissions, and run: course grade LAB DOWNLOAD');
 }
 
 /** Gives a headline to notes that other commands print too. Each note says what to do. */

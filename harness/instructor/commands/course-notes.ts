@@ -21,11 +21,9 @@ import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
-  unlessConfirmed,
+  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, unlessConfirmed,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
-import {hasDoubledAdjustment} from '../marking/outdated-marks';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 
@@ -71,13 +69,17 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   const withActs = grades.acts.flatMap(namedStudents).flatMap(who => grades.people.find(who));
   const owners = new Set([...[...grades.people.owners.values()].flat(), ...withActs]);
   const gradesByPerson = mapGradesByPerson(grades);
-  const listItems = (isMeant: (person: Person) => boolean): readonly MatterItem[] =>
-    graded.filter(([person]) => owners.has(person) && isMeant(person)).map(([person, own]) =>
-      ({shown: studentLabel(person, own), submission: gradesByPerson.get(person)?.submission}));
+  const listItems = (isMeant: (person: Person) => boolean) =>
+    graded.filter(([person]) => owners.has(person) && isMeant(person)).map(([person, own]) => ({
+      shown: studentLabel(person, own), people: [person],
+      submission: gradesByPerson.get(person)?.submission,
+    }));
   const hidden = findHiddenStudents(grades);
   const strangers = listingMatter('Handed in, but not in students.csv',
     listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person)),
     ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
+  const leavers = listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades))
+    .flatMap(item => unlessConfirmed(item, {kind: 'left', people: item.people, facts: []}, grades));
   const ofEmptyList = {
     text: 'students.csv lists nobody, so the class is whoever has handed in',
     remedy: 'Save your class list as students.csv',
@@ -91,13 +93,13 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       'takes their points', listItems(person => hidden.has(person)),
     ['name is hidden by Moodle', 'names are hidden by Moodle'],
     'Once Moodle shows the names, run: course report LAB --moodle WORKSHEET')),
-    ...listingMatter('Taken off students.csv, and so in no report (put them back, or if they ' +
-      'have left, add "ID": {} to the students in course.json)',
-    listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades)),
+    ...listingMatter('Taken off students.csv, and so in no report (put them back' +
+      `${adviseConfirming('if they have left,', grades)})`, leavers,
     ['student was taken off students.csv', 'students were taken off students.csv'], IN_TEXT),
   ];
 }
 
+/** An empty entry in the policy's students, "ID": {}, says so too. */
 function isKnownToHaveLeft(person: Person, {run, people}: ClassGrades): boolean {
   const named = {names: people.everybody.get(person) ?? [], students: [person.student ?? {}]};
   return new SubmissionEntries(run.policy, [named]).settingsFor(named.names[0] ?? '')
@@ -175,43 +177,14 @@ export function findOutranked(classGrades: ClassGrades): readonly Matter[] {
 }
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */
-export function notesOnExcess(grades: ClassGrades): readonly string[] {
-  const excess = listExcess(grades).map(({shown}) => shown!);
-  return excess.length === 0 ? [] : [`With adjustments, ${nameList(excess)}`];
-}
-
-function listExcess({grades, run: {policy}}: ClassGrades): readonly MatterItem[] {
-  return grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
+export function notesOnExcess({grades, run: {policy}}: ClassGrades): readonly string[] {
+  const excess = grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
     .flatMap(lab => {
       const [points = 0, worth] = [settledPoints(grade, lab), worthOf(policy, findLab(`${lab}`))];
-      const {submission} = grade;
-      const shown = `${submission} has ${points} of ${worth} points in lab ${lab}`;
-      return points <= worth ? [] : {shown, submission, labs: [lab]};
+      const shown = `${grade.submission} has ${points} of ${worth} points in lab ${lab}`;
+      return points <= worth ? [] : shown;
     }));
-}
-
-/** A bonus needs a look only if the same points were entered twice for the same reason. */
-export function notesOnDoubledBonus(grades: ClassGrades): readonly string[] {
-  return notesOnExcess(withDoubledOnly(grades))
-    .map(note => `${note}. The same adjustment was entered twice (see: course history)`);
-}
-
-export function findDoubledBonus(grades: ClassGrades): readonly Matter[] {
-  return notesOnDoubledBonus(grades).map(text => {
-    const gist = summarizeItems(listExcess(withDoubledOnly(grades)),
-      ['bonus was entered twice', 'bonuses were entered twice']);
-    return {text, ...gist, remedy: 'Undo one of the two, or keep both with course open'};
-  });
-}
-
-/** Keeps the adjustments of those labs in which a student has the same one twice. */
-function withDoubledOnly(classGrades: ClassGrades): ClassGrades {
-  const grades = classGrades.grades.map(grade => {
-    const {adjustments = []} = grade;
-    const doubled = adjustments.filter(({lab}) => hasDoubledAdjustment(grade, lab));
-    return {...grade, adjustments: doubled};
-  });
-  return {...classGrades, grades};
+  return excess.length === 0 ? [] : [`With adjustments, ${nameList(excess)}`];
 }
 
 export function findOverriddenAdjustments(grades: ClassGrades): readonly Matter[] {

@@ -58,7 +58,6 @@ export function statusLines(course: CourseFolder): readonly string[] {
   const matters = findAllMatters(course, grades);
   const looks = [
     ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
-    ...journal.notesOnDamage(),
     ...journal.notesOnForgotten(),
     ...describeEdits(course, journal, grades),
     ...matters.filter(({isHarmless}) => !isHarmless).map(describeMatter),

@@ -18,7 +18,6 @@ import type {Matter} from '../reports/formats/report-maker';
 import {
   IN_TEXT, joinedMatter, listingMatter, listShown, summarizeItems, unlessConfirmed,
 } from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
 import {listGradings} from './download-findings';
 import type {GradingAct} from './download-findings';
 
@@ -58,13 +57,9 @@ export function findDownloadGaps(
     groupedBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
   return [...byRemedy].flatMap(([remedy, own]) => listingMatter(
     remedy,
-    own.flatMap(gap => listUnconfirmed(gap, grades)),
+    own.flatMap(({grade, lab, line}) => unlessConfirmed({submission: grade.submission, labs: [lab]},
+      {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]}, grades)),
     ['submission needs its download again', 'submissions need their download again'], IN_TEXT));
-}
-
-function listUnconfirmed({grade, lab, line}: Gap, grades: ClassGrades): readonly MatterItem[] {
-  const doubt = {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]};
-  return unlessConfirmed({submission: grade.submission, labs: [lab]}, doubt, grades);
 }
 
 export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {

@@ -9,26 +9,23 @@ import {counted, cut} from '../../world/text-layout';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
-import {findMarkedLabs} from '../points/marked-by-hand';
 import type {Matter} from '../reports/formats/report-maker';
-import {FLAG_REMEDIES, flagCode, flagsOf, flagTitle} from '../reports/html/flags';
-import {makeTeamFinder} from '../reports/matters';
+import {findOpenFlags, FLAG_REMEDIES, flagTitle} from '../reports/html/flags';
+import {listShown} from '../reports/matters';
 
 const REASON_WIDTH = 100;
 
 export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
-  const teams = makeTeamFinder(grades);
   const flagged = grades.grades.flatMap(grade =>
-    flagsOf(grade, findMarkedLabs(grades, grade), teams)
-      .map(flag => ({...flag, submission: grade.submission, code: flagCode(grade, flag, teams)})));
+    findOpenFlags(grade, grades).map(flag => ({...flag, submission: grade.submission})));
   return [...groupedBy(flagged, flagTitle)].map(([title, own]) => {
     const first = own[0]!;
     const {kind, labs} = first;
     const codedItems = own.flatMap(({code, submission}) =>
-      (code === undefined ? [] : {code, submission, labs}));
-    const codes = codedItems.map(({code, submission}) => `${submission} [${code}]`);
-    const advice = codes.length === 0 ? ''
-      : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
+      (code === undefined ? [] : {code, submission, ...labs && {labs}}));
+    const codes = nameList(listShown(codedItems));
+    const advice = codedItems.length === 0 ? ''
+      : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${codes}`;
     const whose = own.every(({text}) => text === first.text) ? '' : `${first.submission}: `;
     const reason = whose + cut(first.text, REASON_WIDTH);
     const names = nameList(own.map(({submission}) => submission));

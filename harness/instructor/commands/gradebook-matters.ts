@@ -5,8 +5,6 @@
  * kept, so its warnings come from reports/upload-note.ts.
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
 import {doubtCode, hasConfirmed, identifyPeople} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
@@ -16,12 +14,11 @@ import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
 import {findTeam, formerWords, IN_TEXT, listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
-import {areReportsBehind} from '../reports/report-stamp';
-import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
+import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import type {UploadNote} from '../reports/upload-note';
 import type {Reporting} from './grade-reporting';
 import {findNewerSubmissions} from './newer-submissions';
-import {adviseFreshWorksheet, nameLabs, usesWorksheet} from './upload-files';
+import {usesWorksheet} from './upload-files';
 
 type Uploads = Pick<Reporting, 'outFolder' | 'makers' | 'files'>;
 
@@ -32,20 +29,13 @@ export function findUploadMatters(
   const {outFolder, files} = uploads;
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
   const askedLabs = files.uploadLabs ?? written.askedLabs;
-  const {matters, zipLabs} = tryUploads(uploads, grades, askedLabs);
+  const matters = tryUploads(uploads, grades, askedLabs);
   const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code}) =>
     code === undefined || !grades.grades.some(grade => hasConfirmed(grade, code)));
-  const hasWorksheet = files.moodle !== undefined || ofWorksheet !== undefined;
-  const isZipLost = zipLabs !== undefined && !isWriting && !areReportsBehind(outFolder, grades) &&
-    !fs.existsSync(path.join(outFolder, FEEDBACK_FILE));
-  const missing = [
-    ...hasWorksheet || files.course === undefined ? [] : findMissingWorksheet(grades),
-    ...isZipLost ? [describeLostZip(zipLabs)] : [],
-  ];
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
   const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;
-  const found = [...ofFiles, ...findNewerSubmissions(grades), ...missing];
+  const found = [...ofFiles, ...findNewerSubmissions(grades)];
   return [...withoutConfirmed(found, grades), ...ofWorksheet ?? []];
 }
 
@@ -54,27 +44,9 @@ function ignoreImportFault(matter: Matter): Matter {
   return matter.text.startsWith('moodle.csv') ? {...matter, isHarmless: true} : matter;
 }
 
-function findMissingWorksheet(grades: ClassGrades): readonly Matter[] {
-  const labs = listLatestLabs(grades);
-  if (!labs.some(lab => usesWorksheet(grades, lab))) return [];
-  return [{
-    text: `The results have no current worksheet for ${nameLabs(labs)}`,
-    remedy: `If Moodle lacks any of its grades, ${adviseFreshWorksheet(labs)}`,
-    headline: `1 file for upload is missing: ${WORKSHEET_FILE}`, labs, isHarmless: true,
-  }];
-}
-
-function describeLostZip(labs: readonly number[]): Matter {
-  return {
-    text: `${FEEDBACK_FILE} is missing`,
-    remedy: `To write it, run: course report ${labs.join()}`,
-    headline: `1 file for upload is missing: ${FEEDBACK_FILE}`, labs, isHarmless: true,
-  };
-}
-
 /** Staff may have settled these on the platform, where the kit cannot see it. */
 function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
-  return matters.flatMap(({facts = [], ...matter}) => {
+  return matters.flatMap(({facts = [], formerFacts = facts, ...matter}) => {
     if (matter.code !== undefined) return matter;
     const {text, labs, submissions = []} = matter;
     const names = submissions.flat();
@@ -83,7 +55,7 @@ function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): read
     const words = names.reduce((rest, name) => rest.replace(name, ''), text);
     const code = doubtCode({
       kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
-      former: [...formerWords(matter), ...facts],
+      former: [...formerWords(matter), ...formerFacts],
     }, grades.grades);
     return code === undefined ? [] : {...matter, code};
   });
@@ -97,10 +69,9 @@ export function findWorksheetGaps({grades}: ClassGrades): readonly Matter[] {
     .map(matter => ({...matter, isHarmless: true, isRepeated: true}));
 }
 
-/** The result has `zipLabs` only if there is a feedback.zip to write. */
 function tryUploads(
   {outFolder, makers, files}: Uploads, classGrades: ClassGrades, askedLabs?: readonly number[],
-): {readonly matters: readonly Matter[]; readonly zipLabs: readonly number[] | undefined} {
+): readonly Matter[] {
   const {grades, run: {policy, kit}} = classGrades;
   const matters: Matter[] = [];
   const tell = (text: string, gist?: MatterGist): void => {
@@ -115,6 +86,6 @@ function tryUploads(
   }
   if (files.moodle !== undefined) matters.push(...findWorksheetGaps(classGrades));
   const isZipAsked = askedLabs !== undefined || makers.some(({name}) => name === 'feedback');
-  const hasZip = isZipAsked && chooseAnswered(grades, context).length > 0;
-  return {matters, zipLabs: hasZip ? context.uploadLabs : undefined};
+  if (isZipAsked) chooseAnswered(grades, context);
+  return matters;
 }

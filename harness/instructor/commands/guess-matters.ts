@@ -8,6 +8,7 @@ import path from 'node:path';
 import {countOf} from '../../report/markup';
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
+import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
 import {findDoubtfulTimes} from '../points/doubtful-times';
@@ -119,13 +120,15 @@ function findOverruledEntries({reach}: ClassGrades): readonly Matter[] {
 }
 
 function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
-  const items = acts.filter(act => isFromAdjust(act) || act.type === 'extend')
+  const items = acts
+    .filter(act => isFromAdjust(act) || ['extend', 'mark', 'edit'].includes(act.type))
     .flatMap(namedStudents)
-    .filter(who => who.checksum !== undefined && people.find(who).length === 0)
+    .filter(who => who.checksum !== undefined || ANONYMOUS.test(who.submission))
+    .filter(who => people.find(who).length === 0)
     .map(({submission}) => ({shown: submission}));
-  return listingMatter('Adjustments or extensions of these anonymous submissions count for ' +
-    'nobody, because their files do not identify one student (undo those changes, and enter them ' +
-    'under the real names)', items,
+  return listingMatter('The marks or extensions of these anonymous submissions reach nobody, ' +
+    'because their files do not identify one student (undo those changes, and enter them under ' +
+    'the real names)', items,
   ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes'],
   IN_TEXT);
 }

@@ -9,8 +9,8 @@ import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm} from '../points/confirmations';
-import type {Grade} from '../points/grade';
+import {canConfirm, doubtCode} from '../points/confirmations';
+import type {Doubt} from '../points/confirmations';
 import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
@@ -37,7 +37,6 @@ export function findCommonMatters(findings: Findings, grades: ClassGrades): read
 export function findResultMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findLateByFiles(grades),
-    ...findDaysSpentByFiles(grades),
     ...findCanvasExtensions(grades),
     ...findNamesakes(grades),
     ...findExtraMatters(grades),
@@ -60,49 +59,30 @@ export function findUngraded({absent, others}: ClassGrades): readonly Matter[] {
   ];
 }
 
-function findLateByFiles(classGrades: ClassGrades): readonly Matter[] {
-  const losses = classGrades.grades.flatMap(grade => grade.late
-    .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
-    .map(late => ({...grade, late: [late]})));
-  return [...groupedBy(losses, ({late}) => late[0]!.lab)].flatMap(([lab, own]) => {
-    const gist = summarizeItems(own.map(({submission}) => ({submission, labs: [lab]})),
-      ['submission is late by the times of files', 'submissions are late by the times of files']);
-    const isOfMoodle = hasMoodleDownload(classGrades.people);
-    const text = `${notesOnLost(own, {isOfMoodle}).join(' ')} in lab ${lab}`;
-    const work = [...new Set(own.map(grade => identifyLateWork(grade, lab)))].sort();
-    const matter = {text, remedy: IN_TEXT, ...gist};
-    return offerConfirmation(matter, {kind: 'file times', lab, facts: [work]}, classGrades);
-  });
-}
-
 /** Lateness that costs nothing in its own lab still takes the free time that another lab needs. */
-function findDaysSpentByFiles(classGrades: ClassGrades): readonly Matter[] {
-  const spent = classGrades.grades.flatMap(grade => {
-    const chargedLabs = grade.late.filter(({points}) => points > 0).map(({lab}) => lab);
-    if (chargedLabs.length === 0) return [];
-    return grade.late
-      .filter(late => late.isByFileTimes === true && late.points === 0 && coveredTime(late) > 0)
-      .map(({lab}) => ({grade, lab, submission: grade.submission, labs: chargedLabs}));
+function findLateByFiles(grades: ClassGrades): readonly Matter[] {
+  const losses = grades.grades.flatMap(({submission, labs, late: all}) => all.flatMap(late => {
+    const {lab, points, submittedAt, isByFileTimes} = late;
+    const charged = points > 0 ? [late] : all.filter(other => other.points > 0);
+    if (!isByFileTimes || charged.length === 0 || points + coveredTime(late) === 0) return [];
+    const work = `${labs.find(own => own.lab === lab)?.checksum} ${submittedAt}`;
+    const kind = points > 0 ? 'file times' : 'free time';
+    const shown = points > 0 ? submission : `${submission} (by using up free time)`;
+    const lost = {submission: shown, late: [{...late, points: charged[0]!.points}]};
+    return {kind, lab, work, lost, submission, labs: charged.map(own => own.lab)};
+  }));
+  const identify = (own: Readonly<typeof losses>): Doubt =>
+    ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
+  // Free time may come into doubt after staff have confirmed the lab's own penalties.
+  const open = [...groupedBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
+    .filter(own => doubtCode(identify(own), grades.grades) !== undefined);
+  return [...groupedBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
+    const gist = summarizeItems(own,
+      ['submission is late by the times of files', 'submissions are late by the times of files']);
+    const isOfMoodle = hasMoodleDownload(grades.people);
+    const text = `${notesOnLost(own.map(({lost}) => lost), {isOfMoodle}).join(' ')} in lab ${lab}`;
+    return offerConfirmation({text, remedy: IN_TEXT, ...gist}, identify(own), grades);
   });
-  const times = hasMoodleDownload(classGrades.people) ? GIVE_WORKSHEET : 'the times in a roster';
-  return [...groupedBy(spent, ({lab}) => lab)].flatMap(([lab, own]) => {
-    const what = `Used free time in lab ${lab} by the times of files alone, and lost points for ` +
-      `lateness in another lab (give ${times}, and grade lab ${lab}'s download again)`;
-    const work = [...new Set(own.map(({grade}) => identifyLateWork(grade, lab)))].sort();
-    const words = [
-      'submission used free time by the times of files',
-      'submissions used free time by the times of files',
-    ] as const;
-    return listingMatter(what, own, words, IN_TEXT)
-      .flatMap(matter => offerConfirmation(matter, {kind: 'free time', lab, facts: [work]}, classGrades));
-  });
-}
-
-/** The name of a submission changes when partners get different marks, so it is left out. */
-function identifyLateWork({labs, late}: Grade, lab: number): string {
-  const {checksum} = labs.find(own => own.lab === lab) ?? {};
-  const {submittedAt} = late.find(own => own.lab === lab)!;
-  return `${checksum} ${submittedAt}`;
 }
 
 /** Names alone never make two students one, so a person has to say it. */

@@ -16,7 +16,7 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM, identifyPeople} from '../points/confirmations';
+import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
@@ -73,14 +73,14 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
   if (changes.length === 0) return [];
   const gradesByPerson = mapGradesByPerson(grades);
   const items = [...groupedBy(changes, ({lab}) => lab)].flatMap(([lab, own]) => {
-    const former = ['owners', [...new Set(own.map(describeChange))]];
-    return own.flatMap(change => {
-      const people = [...new Set([...change.before, ...change.after])];
-      if (!people.some(person => gradesByPerson.has(person))) return [];
-      const owners = [change.before, change.after].map(team => identifyPeople(team, grades));
-      const doubt = {kind: 'owners', people, facts: [change.submission, owners], former};
-      return unlessConfirmed({shown: describeChange(change), labs: [lab]}, doubt, grades);
-    });
+    const shown = [...new Set(own.map(describeChange))];
+    const people = [...new Set(own.flatMap(({before, after}) => [...before, ...after]))];
+    const [grade] = people.flatMap(person => gradesByPerson.get(person) ?? []);
+    if (grade === undefined) return [];
+    // One edit of the teams is one doubt, however many submissions it concerns.
+    return shown.flatMap(text => unlessConfirmed(
+      {shown: text, submission: grade.submission, labs: [lab]},
+      {kind: 'owners', people, facts: [shown]}, grades));
   });
   return listingMatter('Graded with other teams than this course declares (correct the file of ' +
     `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,

@@ -74,7 +74,7 @@ export function usesWorksheet({acts, journal}: ClassGrades, lab: number): boolea
     isCorrection !== true && members.some(({labs}) => labs?.includes(lab))) === true;
 }
 
-export function adviseFreshWorksheet(labs: readonly number[]): string {
+function adviseFreshWorksheet(labs: readonly number[]): string {
   return `download a fresh worksheet, and run: course report ${labs.join()} --moodle fresh.csv`;
 }
 

@@ -23,7 +23,6 @@ import type {PeopleLine, RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
-import {naming} from '../people/who-is-who';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
@@ -36,7 +35,6 @@ interface JournalState {
   /** It changes whenever the file does. */
   readonly stamp: string;
   readonly wholeBytes: number;
-  readonly damaged: readonly number[];
   readonly handIns: HandIns;
   readonly filter: ForgottenFilter;
   grades(): ClassGrades | undefined;
@@ -139,19 +137,12 @@ export class CourseJournal {
   /** Notes on the shared folder, for the command to print. */
   takeNotes(): readonly string[] {
     const conflicts = notesOnConflictedFiles(this.course);
-    return [
-      ...this.notes.splice(0), ...conflicts, ...this.notesOnDamage(), ...this.notesOnForgotten(),
-    ];
+    return [...this.notes.splice(0), ...conflicts, ...this.notesOnForgotten()];
   }
 
   /** Removes forgotten students from a text. */
   filterText(text: string): string {
     return this.read().filter.filterText(text);
-  }
-
-  notesOnDamage(): readonly string[] {
-    return naming('These lines of results/journal.jsonl cannot be read, so points may be missing ' +
-      '(restore the file, or grade their downloads again)', this.read().damaged.map(String));
   }
 
   /** These notes have names, so they are for the terminal and for no report. */
@@ -240,10 +231,10 @@ function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Row
 function readJournal(file: string, stamp: string): JournalState {
   const handIns = new HandIns();
   const filter = new ForgottenFilter([file]);
-  const {wholeBytes, damaged} = handIns.read(file, {filter});
+  const {wholeBytes} = handIns.read(file, {filter});
   handIns.dropSamples();
   return {
-    stamp, wholeBytes, damaged, handIns, filter,
+    stamp, wholeBytes, handIns, filter,
     grades: computedOnce(() => (handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns))),
   };
 }
@@ -275,7 +266,9 @@ function changedFiles(files: CourseFolder, state: JournalState): readonly RunLin
   const {runs} = state.handIns;
   const policy = policyLine({policy: course.policy, policyFile: course.file});
   const isCurrent = isRecorded(course, runs) && hasSamePolicy(policy, policyThatStands(runs));
-  if (isCurrent && !state.grades()!.isOutdatedAt(Date.now())) return [];
+  const isNewlyDue = ({grades, listNewlyDue}: ClassGrades): boolean =>
+    grades.some(grade => listNewlyDue(grade, Date.now()).length > 0);
+  if (isCurrent && !isNewlyDue(state.grades()!)) return [];
   const {members} = course.classList();
   const newest = inTime(runs).at(-1);
   // The line must be the newest, even if another machine's clock was ahead.

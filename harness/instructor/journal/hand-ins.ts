@@ -107,6 +107,8 @@ export class HandIns {
   /** Acts that are not undone, in the order in which they were read. */
   readonly acts: ActLine[] = [];
   readonly doubts: DoubtLine[] = [];
+  /** The numbers of the lines that could not be read. */
+  readonly damaged: number[] = [];
   /** The folder of the first journal: runs of others say so. */
   home: string | undefined;
   /** Lines that were read: merged results hold some of them twice. */
@@ -143,6 +145,7 @@ export class HandIns {
     copy.runs.push(...this.runs);
     copy.lists.push(...this.lists);
     copy.doubts.push(...this.doubts);
+    copy.damaged.push(...this.damaged);
     copy.acts.push(...this.acts, act);
     copy.allActs.push(...this.allActs, act);
     copy.home = this.home;
@@ -195,6 +198,7 @@ export class HandIns {
       }
     });
     for (const key of own) this.known.add(key);
+    this.damaged.push(...about.damaged);
     if (this.runs.some(isSampleRun) && !this.runs.every(isSampleRun)) this.dropSamples();
     return {...about, runs};
   }

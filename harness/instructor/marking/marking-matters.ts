@@ -6,9 +6,7 @@
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
-import {isFromAdjust, namedStudents} from '../journal/acts';
 import {nameList} from '../people/name-list';
-import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
@@ -24,16 +22,13 @@ import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
 import {findLackingMembers} from './lacking-entries';
 import {describeDispute, KIND_WORDS, quoteValue} from './marking-words';
-import {findOutdatedMarks} from './outdated-marks';
+import {findOutdatedMarks, hasDoubledAdjustment} from './outdated-marks';
 import type {OutdatedMark} from './outdated-marks';
 import {countingChecksum, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 export function findMarkingMatters(grades: ClassGrades): readonly Matter[] {
-  return [
-    ...findUnmarked(grades), ...asRepeated(findUnsettledMarks(grades)),
-    ...findOwnerlessMarks(grades),
-  ];
+  return [...findUnmarked(grades), ...asRepeated(findUnsettledMarks(grades))];
 }
 
 export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
@@ -43,6 +38,7 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
     return [...groupedBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
       .map(own => describeOutdatedRow(grades, own));
   };
+  const excess = listSheetStudents(grades).flatMap(student => listExcess(grades, student));
   const advice = 'change or keep them with course open, or in a new sheet';
   return [
     ...findDisputedMarks(grades),
@@ -50,10 +46,26 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
       listItems('other submission'),
       ['grade has marks from another submission', 'grades have marks from another submission'],
       IN_TEXT),
-    ...listingMatter(`These adjustments now take a lab above its maximum (${advice})`,
-      listItems('above maximum'),
+    ...listingMatter(`These marks now take a lab or a column above its maximum (${advice})`,
+      [...listItems('above maximum'), ...excess],
       ['grade has gone above the maximum', 'grades have gone above the maximum'], IN_TEXT),
   ];
+}
+
+/** Lists a bonus that was entered twice, and marks in a column whose maximum was lowered since. */
+function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly MatterItem[] {
+  const {submission, columns = []} = grade;
+  const doubled = grades.labs.flatMap(({lab, pointsMost}) => {
+    const points = settledPoints(grade, lab) ?? 0;
+    if (points <= pointsMost || !hasDoubledAdjustment(grade, lab)) return [];
+    const result = `${label} has ${points} of ${pointsMost} points in lab ${lab}`;
+    return {shown: `${result} (an adjustment was entered twice)`, submission, labs: [lab]};
+  });
+  const lowered = columns.filter(({points, pointsMost}) => points > pointsMost).map(column => {
+    const why = `${oneLine(column.title)} is ${column.points} of ${column.pointsMost}`;
+    return {shown: `${label} (${why}, and cannot be kept)`, submission};
+  });
+  return [...doubled, ...lowered];
 }
 
 /** @param marks those of one student in one lab. */
@@ -165,21 +177,6 @@ export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
   const text = `${headline}, and only one value counts (settle it with course open${inSheet}): ${
     nameList(disputes.map(entry => describeDispute(grades, entry)))}`;
   return [{text, remedy: IN_TEXT, headline, labs, submissions: listSubmissions(students)}];
-}
-
-/** Marks follow an anonymous submission to its student, if its files tell who that is. */
-export function findOwnerlessMarks({acts, people}: ClassGrades): readonly Matter[] {
-  const names = acts
-    .filter(act => (act.type === 'mark' || act.type === 'edit') && !isFromAdjust(act))
-    .flatMap(namedStudents)
-    .filter(who => ANONYMOUS.test(who.submission) && people.find(who).length === 0)
-    .map(({submission}) => submission);
-  if (names.length === 0) return [];
-  const distinct = [...new Set(names)];
-  const headline = `The marks of ${counted(distinct.length, 'anonymous submission')} reach nobody`;
-  const text = `${headline}, because the files lead to no single student (enter them again ` +
-    `with course open or in a new sheet): ${nameList(distinct)}`;
-  return [{text, remedy: IN_TEXT, headline}];
 }
 
 function listSubmissions(students: readonly SheetStudent[]): readonly (readonly string[])[] {

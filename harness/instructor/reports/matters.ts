@@ -11,7 +11,7 @@ import {canConfirm, doubtCode, HOW_TO_CONFIRM, identifyPeople} from '../points/c
 import type {Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {teamIn} from '../points/reach';
-import type {Matter, MatterGist, ReportContext} from './formats/report-maker';
+import type {Matter, MatterGist} from './formats/report-maker';
 
 /** The words after the count in a headline: ['submission is late', 'submissions are late']. */
 export type CountedWords = readonly [singular: string, plural: string];
@@ -75,12 +75,6 @@ export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): r
   const row = grade && grades.rowOf(grade);
   if (row === undefined) return [];
   return labs?.[0] === undefined ? row.people : teamIn(row, labs[0], grades.people);
-}
-
-/** Reports need this to tell which flags are confirmed. */
-export function makeTeamFinder(grades: ClassGrades): Pick<ReportContext, 'identifyTeam'> {
-  return {identifyTeam: ({submission}, lab) =>
-    identifyPeople(findTeam({submission, labs: lab === undefined ? [] : [lab]}, grades), grades)};
 }
 
 /** Gives a matter one code, and returns no matter once staff have confirmed it. */

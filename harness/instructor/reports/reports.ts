@@ -22,7 +22,7 @@ import {VERDICTS} from '../grader/verdicts/store';
 import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {findMarkedLabs} from '../points/marked-by-hand';
-import {makeTeamFinder} from './matters';
+import {findOpenFlags} from './html/flags';
 import {listUsedItems} from '../points/rubric-use';
 import {CannotWrite, journalFile} from '../journal/journal';
 import {readActLines} from '../journal/journal-lines';
@@ -133,7 +133,7 @@ export function writeReportFiles(
     policy: run.policy, kit: run.kit, matters,
     unreached: classGrades.unreached, canvasWork: findCanvasWork(classGrades),
     findMarkedLabs: (grade: Grade) => findMarkedLabs(classGrades, grade),
-    ...makeTeamFinder(classGrades),
+    findFlags: (grade: Grade) => findOpenFlags(grade, classGrades),
     stampLab: remembered?.digests.stampLab.bind(remembered.digests),
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };

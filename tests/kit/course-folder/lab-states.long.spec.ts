@@ -193,8 +193,8 @@ describe('a course with one graded lab', () => {
       await printedBy(() => adjustPoints(trial.open(), bonus));
       return statusLines(trial.open()).join() + trial.read('results/report/index.html');
     };
-    expect(await lookAfterBonus('a talk')).to.not.include('With adjustments');
-    expect(await lookAfterBonus('a proof')).to.not.include('With adjustments');
+    expect(await lookAfterBonus('a talk')).to.not.include('entered twice');
+    expect(await lookAfterBonus('a proof')).to.not.include('entered twice');
     expect(await lookAfterBonus('a talk')).to.include('has 13 of 10 points');
   });
 });

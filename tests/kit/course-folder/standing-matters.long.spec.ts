@@ -238,8 +238,7 @@ describe('a matter of a course', () => {
     await expectStanding('2 grades are above Moodle', '12 of 10');
   });
 
-  it('keeps the warnings of Moodle\'s worksheet, and then its removal', async () => {
-    const REMOVED = '1 file for upload is missing: moodle-worksheet.csv';
+  it('keeps the warnings of Moodle\'s worksheet', async () => {
     trial.write('lab1/Ada Lovelace_11_assignsubmission_file/log.ts', '// 8');
     trial.write('lab1/Ben Moog_12_assignsubmission_file/log.ts', '// 7');
     const moodle = trial.write('worksheet.csv', [
@@ -249,21 +248,15 @@ describe('a matter of a course', () => {
     ].join('\n'));
     await trial.grade(1, 'lab1', {moodle});
     expect(find('1 grade is locked in Moodle')?.labs).to.deep.equal([1]);
-    expect(find(REMOVED)).to.equal(undefined);
-    await expectStanding(REMOVED, 'no current worksheet for lab 1');
     await printedBy(() => reportCourse(trial.open()));
-    expect(find(REMOVED)).to.not.equal(undefined);
-    await trial.grade(1, 'lab1', {moodle});
-    expect(find(REMOVED)).to.equal(undefined);
+    expect(statusLines(trial.open()).join('\n')).not.to.match(/no current worksheet|locked/);
   });
 
-  it('keeps the students whom feedback.zip does not reach, and its removal', async () => {
+  it('keeps the students whom feedback.zip does not reach', async () => {
     trial.write('lab1/lovelaceada_4100_1_log.ts', '// 8');
     trial.write('lab1/moogben_4101_2_log.ts', '// 7');
     await trial.grade(1, 'lab1');
     await trial.grade(1, path.relative(trial.root, trial.handIn('s102', 5)));
     await expectStanding('1 student gets no page from feedback.zip', 'in this download: s102');
-    fs.rmSync(trial.at('course/results/feedback.zip'));
-    expect(find('1 file for upload is missing: feedback.zip')).to.not.equal(undefined);
   });
 });

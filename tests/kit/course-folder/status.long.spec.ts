@@ -177,7 +177,6 @@ describe('the status of a course', () => {
       trial.write('canvas/moogben_LATE_4101_2_log.ts', '// 7');
       await grade('1', 'canvas');
     }],
-    ['a due lab without grades', 'Due, and not graded yet: lab 1', () => grade('2', 'lab1')],
     ['a stopped run', 'is unfinished', () => grade('1', 'lab1', grader({count: 2}))],
     ['strangers', 'not in students.csv: t1, t2', async () => {
       for (const stranger of ['t1', 't2']) trial.handIn(`lab1/${stranger}`, 3);
@@ -201,9 +200,10 @@ describe('the status of a course', () => {
 
   it('says what to do after a matter, and after a flag', async () => {
     trial.reports = ['html'];
+    trial.edit({students: {s100: {held: 'a question'}}});
     await grade('2', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}));
-    const remedy = 'Download the submissions, and run: course grade LAB DOWNLOAD';
-    expect(status()).to.include(`not graded yet: lab 1. ${remedy}`)
+    const remedy = 'To release a grade, remove its';
+    expect(status()).to.include(`Held back: s100. ${remedy}`)
       .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* sandbox \[puts no/);
     expect(classPage()).to.include(remedy);
   });

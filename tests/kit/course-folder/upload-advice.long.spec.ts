@@ -80,7 +80,7 @@ describe('a doubt in a course', () => {
     trial.handIn('one/s100', 8, {day: 2});
     expect(await trial.grade(1, 'one')).to.match(UPLOAD);
     expect(await trial.grade(2, 'one', {at: handedInOn(2)})).to.include(ONE_DOUBT);
-    expect(status()).to.match(/Used free time in lab 1.*s100/);
+    expect(status()).to.match(/s100 \(by using up free time\) in lab 1/);
     expect(await confirm(listCodes())).to.match(UPLOAD);
   });
 

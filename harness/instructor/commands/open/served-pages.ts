@@ -9,7 +9,7 @@ import {computedOnce} from '../../../system/computed-once';
 import {markingScript, markingStyle} from '../../marking/page-script';
 import type {Grade} from '../../points/grade';
 import {findMarkedLabs} from '../../points/marked-by-hand';
-import {makeTeamFinder} from '../../reports/matters';
+import {findOpenFlags} from '../../reports/html/flags';
 import {listUsedItems} from '../../points/rubric-use';
 import {Findings} from '../../reports/findings';
 import {pagesOnDemand} from '../../reports/html/html-report';
@@ -30,7 +30,7 @@ export function servedPages({course, grades}: CourseState, lab: number): DrawPag
   const context = {
     kit, policy, whole, unreached, course: reported, latestLabs: [lab], tell: () => undefined,
     findMarkedLabs: (grade: Grade) => findMarkedLabs(grades, grade),
-    ...makeTeamFinder(grades),
+    findFlags: (grade: Grade) => findOpenFlags(grade, grades),
     rubric: listUsedItems(grades),
   };
   const findMatters = computedOnce(() => reported.findMatters(grades));

@@ -61,7 +61,7 @@ export function viewOf(
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const distinctions = distinguishNamesakes([...grades, ...unreached]);
   const markedLabs = grades.map(grade => context.findMarkedLabs?.(grade) ?? []);
-  const flags = grades.map((grade, position) => flagsOf(grade, markedLabs[position], context));
+  const flags = grades.map(grade => context.findFlags?.(grade) ?? flagsOf(grade));
   const run = grades.filter(({handedInNothing}) => handedInNothing !== true);
   const isWeak = run.length > 1 && run.every(({sandbox}) => !sandbox.isSecure);
   const labs = new Map([...refusedLabs(grades, policy), ...grades.flatMap(grade => grade.labs)]

@@ -5,10 +5,11 @@
  */
 import {checksumOf} from '../../../submission/checksum';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
-import {doubtCode} from '../../points/confirmations';
+import type {ClassGrades} from '../../points/class-grades';
 import type {Grade, LabGrade} from '../../points/grade';
-import type {ReportContext} from '../formats/report-maker';
+import {findMarkedLabs} from '../../points/marked-by-hand';
 import {describeRefusals, labState} from '../lab-states';
+import {unlessConfirmed} from '../matters';
 import {notLoaded} from '../not-loaded';
 import {pastedPlaces} from '../pasted-code';
 import {countOf} from './markup';
@@ -23,9 +24,8 @@ export interface Flag {
   readonly place?: string;
   /** The page of a lab leaves it out if it concerns only other labs. */
   readonly labs?: readonly number[];
+  readonly code?: string | undefined;
 }
-
-type Teams = Pick<ReportContext, 'identifyTeam'>;
 
 /** A mark and a word for each, the most urgent first. */
 export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'word', string>>>> = {
@@ -70,9 +70,7 @@ export function flagTitle({kind, place}: Omit<Flag, 'text'>): string {
  *
  * @param markedLabs the labs in which staff have marked this very submission.
  */
-export function flagsOf(
-  grade: Grade, markedLabs: readonly number[] = [], teams: Teams = {},
-): readonly Flag[] {
+export function flagsOf(grade: Grade, markedLabs: readonly number[] = []): readonly Flag[] {
   const flags = [...flagUnjudgedLabs(grade, markedLabs)];
   const all = grade.labs.flatMap(lab => lab.scenarios.filter(({cause}) => cause !== undefined)
     .map(scenario => ({lab, scenario})));
@@ -97,32 +95,32 @@ export function flagsOf(
     const {tier, name} = grade.sandbox;
     flags.push({kind: 'sandbox', text: `its code was not fully shut in: tier ${tier}, ${name}`});
   }
-  return flags.filter(flag =>
-    !CONFIRMABLE.includes(flag.kind) || flagCode(grade, flag, teams) !== undefined);
+  return flags;
 }
 
-/** The code with which staff can confirm a flag, if they can and have not done so. */
-export function flagCode(grade: Grade, flag: Flag, teams: Teams): string | undefined {
-  const {kind, text, place} = flag;
-  if (!CONFIRMABLE.includes(kind)) return undefined;
-  const lab = findFirstLab(grade, flag);
-  const people = teams.identifyTeam?.(grade, lab) ?? [];
-  const work = identifyWork(grade, flag);
-  const former = [kind, text, place, work];
-  return doubtCode({kind, people, lab, facts: [text, work], former}, [grade]);
+/** Leaves out the flags that staff have marked or confirmed. */
+export function findOpenFlags(grade: Grade, grades: ClassGrades): readonly Flag[] {
+  return flagsOf(grade, findMarkedLabs(grades, grade)).flatMap(flag => {
+    const {kind, text, place} = flag;
+    if (!CONFIRMABLE.includes(kind)) return flag;
+    const work = identifyWork(grade, flag);
+    const item = {submission: grade.submission, labs: findLabs(grade, flag).map(({lab}) => lab)};
+    const doubt = {kind, facts: [text, work], former: [kind, text, place, work]};
+    return unlessConfirmed(item, doubt, grades).map(({code}) => ({...flag, code}));
+  });
 }
 
-function findFirstLab({labs, refusals, digest}: Grade, {kind, text}: Flag): number | undefined {
-  if (kind === 'refused') return refusals?.find(({reason}) => reason === text)?.lab;
-  return labs.find(({checksum = '', pastedCode = [], scenarios}) => {
-    if (kind === 'files') return checksum === checksumOf(digest);
-    if (kind === 'pasted') return pastedCode.length > 0;
-    return scenarios.some(({cause}) => cause === 'unconfirmed');
-  })?.lab;
+function findLabs(grade: Grade, {kind, text}: Flag): readonly Pick<LabGrade, 'lab' | 'checksum'>[] {
+  const {labs, refusals = [], digest} = grade;
+  if (kind === 'refused') return refusals.filter(({reason}) => reason === text);
+  if (kind === 'files') return labs.filter(({checksum}) => checksum === checksumOf(digest));
+  if (kind === 'pasted') return labs.filter(({pastedCode = []}) => pastedCode.length > 0);
+  return labs.filter(({scenarios}) => scenarios.some(({cause}) => cause === 'unconfirmed'));
 }
 
 /** A later submission may raise a flag with the same words, and needs a look of its own. */
-function identifyWork({digest, labs, refusals = []}: Grade, {kind, text}: Flag): unknown {
+function identifyWork(grade: Grade, {kind, text}: Flag): unknown {
+  const {digest, labs, refusals = []} = grade;
   if (kind === 'files') return digest;
   if (kind === 'refused') {
     return refusals
@@ -131,9 +129,7 @@ function identifyWork({digest, labs, refusals = []}: Grade, {kind, text}: Flag):
   }
   // Pasted lines stay in the files of later labs, so their places are enough.
   if (kind === 'pasted') return '';
-  return labs
-    .filter(({scenarios}) => scenarios.some(({cause}) => cause === 'unconfirmed'))
-    .map(({checksum}) => checksum);
+  return findLabs(grade, {kind, text}).map(({checksum}) => checksum);
 }
 
 /** A row still says that its code does not compile, after a mark has settled that. */
