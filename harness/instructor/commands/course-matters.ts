@@ -35,7 +35,7 @@ import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
 import {findCommonMatters} from './result-matters';
 import {findIgnoredSectionColumns} from './section-matters';
-import {findTeamMatters} from './team-matters';
+import {findTeamMatters, findTeamSlips} from './team-matters';
 import {unreleasedChanges} from './unreleased';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
@@ -50,6 +50,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...joinedMatter(course.classList().teamNotes ?? [], 'the teams',
       'Correct that file, and run: course report'),
     ...findIgnoredSectionColumns(course), ...findTeamMatters(grades),
+    ...findTeamSlips(course, grades),
     ...findClassMatters(grades), ...findOverriddenAdjustments(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
     ...asHarmless(findHousekeeping(course, findings, grades)),

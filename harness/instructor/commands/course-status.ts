@@ -8,6 +8,7 @@ import {leave, print} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
+import {describeTeamSizes} from '../course-folder/course-teams';
 import type {Grade} from '../points/grade';
 import {momentInWords} from '../points/lateness';
 import {worthOf} from '../points/policy';
@@ -64,8 +65,9 @@ export function statusLines(course: CourseFolder): readonly string[] {
     ...matters.filter(({isHarmless}) => isHarmless)
       .map(matter => `${describeMatter(matter)} [${NO_OBSTACLE}]`),
   ];
+  const students = counted(countStudents(everybodyIn(grades)), 'student');
   return [
-    `${course.name}: ${counted(countStudents(everybodyIn(grades)), 'student')}`, '',
+    `${course.name}: ${[students, ...describeTeamSizes(course)].join('; ')}`, '',
     ...labTable(course, grades), '',
     ...looks.length === 0 ? ['Nothing needs a look.']
       : ['Needs a look:', ...looks.map(line => `  ${line}`)],

@@ -17,6 +17,7 @@ import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
+import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
@@ -66,6 +67,29 @@ function rangeInWords(first: number, last: number): string {
 
 export function findTeamMatters(grades: ClassGrades): readonly Matter[] {
   return [...findDifferences(grades), ...findOtherOwners(grades)];
+}
+
+export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  const gradesByPerson = mapGradesByPerson(grades);
+  const items = (course.classList().teamSlips ?? []).flatMap(({kind, shown, members, labs}) => {
+    const people = members.flatMap(({student}) =>
+      (student === undefined ? [] : grades.people.find({student, submission: ''})));
+    const inDoubt = labs.filter(lab => kind !== 'team of one' ||
+      people.some(person => hasMissed(gradesByPerson.get(person), lab)));
+    if (inDoubt.length === 0) return [];
+    return unlessConfirmed({shown, labs: inDoubt}, {kind, people, facts: []}, grades);
+  });
+  return listingMatter('Possible slips in the teams', items,
+    ['line of the teams may be a slip', 'lines of the teams may be slips'],
+    'Correct the line (a student who works alone has an empty cell), and run course report. If ' +
+    `it is right, run ${HOW_TO_CONFIRM}`);
+}
+
+/** `missed` would not do, because it needs a due date. */
+function hasMissed(grade: Grade | undefined, lab: number): boolean {
+  const {notGraded = [], pending = [], withdrawn = [], refusals = []} = grade ?? {};
+  const handedIn = [...pending, ...withdrawn, ...refusals.map(refusal => refusal.lab)];
+  return notGraded.includes(lab) && !handedIn.includes(lab);
 }
 
 function findOtherOwners(grades: ClassGrades): readonly Matter[] {

@@ -9,7 +9,7 @@ import path from 'node:path';
 import type {Student} from '../points/grade';
 import {readGivenFile} from '../people/lists/given-file';
 import {ListMistake} from '../people/lists/list-mistake';
-import {SECTIONS} from '../people/lists/roster';
+import {withSections} from '../people/lists/roster';
 import {canvasNumber, EQUAL_IDS_ADVICE, isNumericId} from '../people/lists/saved-ids';
 import {describeSplitIds} from '../people/lists/split-numbers';
 import {Table} from '../people/lists/table';
@@ -19,6 +19,7 @@ import {notesOnSharedAddresses} from '../people/contradictions';
 import {mayHaveSameName} from '../people/id-history';
 import {isAddress, PLACEHOLDER} from '../people/identity-keys';
 import type {Member} from '../journal/journal';
+import type {TeamSlip} from './teams-file';
 
 export interface ClassList {
   readonly members: readonly Member[];
@@ -26,6 +27,7 @@ export interface ClassList {
   readonly notes: readonly string[];
   /** Lines for the instructor about the files of teams. */
   readonly teamNotes?: readonly string[];
+  readonly teamSlips?: readonly TeamSlip[];
   /** True if the file is a gradebook of Canvas, which can be filled in. */
   readonly isFromCanvas: boolean;
   readonly table: Table;
@@ -187,12 +189,4 @@ function areTwoStudents(one: Student, other: Student): boolean {
   const haveOtherNames = isNumericId(one.id ?? '') ? !mayHaveSameName(one, other)
     : haveNoNameInCommon(one.name ?? '', other.name ?? '');
   return addresses.size > 1 || haveOtherNames;
-}
-
-function withSections(known: Student | undefined, student: Student): Student {
-  const sections = new Set([known?.section, student.section]
-    .flatMap(one => one?.split(SECTIONS) ?? []));
-  return {
-    ...known, ...student, ...sections.size === 0 ? {} : {section: [...sections].join(SECTIONS)},
-  };
 }

@@ -7,7 +7,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {findGraded, UnknownLab} from '../../scenario/labs';
+import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
 import {labNamesIn} from '../handout/choice';
 import type {Member} from '../journal/journal';
 import {COURSE_FILE} from '../points/policy-file';
@@ -15,7 +17,7 @@ import {oneLine} from '../reports/formats/plain-text';
 import type {ClassList} from './class-list';
 import type {CourseFolder} from './course';
 import {TeamsFile} from './teams-file';
-import type {TeamLine} from './teams-file';
+import type {TeamLine, TeamSlip} from './teams-file';
 
 /** Files by their labs, such as '1-3'. */
 export type TeamsSetting = Readonly<Record<string, string>>;
@@ -55,24 +57,28 @@ export function readTeamRanges(setting: TeamsSetting, folder: string): readonly 
 export function withTeams(list: ClassList, ranges: readonly TeamRange[]): ClassList {
   const members = new Map(list.members.map(member => [member, member]));
   const notes = new Set<string>();
+  const teamSlips: TeamSlip[] = [];
   for (const {labs, file} of ranges) {
     const teamsFile = new TeamsFile(file);
     const lines = teamsFile.readLines(list.members);
     for (const note of teamsFile.table.notes) notes.add(note);
-    if (!hasPartners(lines)) {
-      notes.add(`${teamsFile.shown} has no team of two or more. Each member needs a line`);
-    }
+    teamSlips.push(...teamsFile.findSlips(lines, labs));
     for (const line of lines) {
       members.set(line.member, withLine(members.get(line.member)!, line, labs));
     }
   }
-  return {...list, members: [...members.values()], teamNotes: [...notes]};
+  return {...list, members: [...members.values()], teamNotes: [...notes], teamSlips};
 }
 
-function hasPartners(lines: readonly TeamLine[]): boolean {
-  const inTeams = lines.filter(({team}) => team !== undefined);
-  const memberCount = new Set(inTeams.map(({member}) => member)).size;
-  return memberCount > new Set(inTeams.map(({team}) => team)).size;
+/** Returns a text for each range, such as 'labs 1-3: 41 teams of 2, 1 team of 9'. */
+export function describeTeamSizes({settings, folder, classList}: CourseFolder): readonly string[] {
+  return readTeamRanges(settings.teams ?? {}, folder).map(({range, labs}) => {
+    const names = classList().members.flatMap(({teams}) => teams?.[labs[0]!] ?? []);
+    const teams = groupedBy(names, name => name).values();
+    const sizes = [...groupedBy([...teams], team => team.length)].sort(([a], [b]) => a - b)
+      .map(([size, own]) => `${counted(own.length, 'team')} of ${size}`);
+    return `${labs.length > 1 ? 'labs' : 'lab'} ${range}: ${sizes.join(', ') || 'no teams'}`;
+  });
 }
 
 /** A download of Canvas names the uploader only by her number, which the class list may lack. */

@@ -6,6 +6,7 @@
  * Read next: course-teams.ts, which adds the teams to the class list.
  */
 import path from 'node:path';
+import {groupedBy} from '../../system/grouped-by';
 import type {Member} from '../journal/journal';
 import {withLogins} from '../people/class-lookup';
 import {certainKeysOf, PLACEHOLDER} from '../people/identity-keys';
@@ -30,11 +31,21 @@ export interface TeamLine {
   readonly canvasId: string | undefined;
 }
 
+/** Lines that count as they are written, but may be meant otherwise. */
+export interface TeamSlip {
+  /** A 'team of one' is only a doubt once one of the members has missed a lab. */
+  readonly kind: 'extra cells' | 'team for singles' | 'no pairs' | 'team of one';
+  readonly shown: string;
+  readonly members: readonly Member[];
+  readonly labs: readonly number[];
+}
+
 /** The first title that a file has counts, because `group` may also be a tutor group. */
 const TEAM_TITLES = ['team', 'team name', 'pair', 'group_name', 'group', 'Gruppe'];
 const CANVAS_USER = 'canvas_user_id';
 /** Moodle lists all students without a group under such a name. */
 const NO_GROUP = /^\[?(?:no group|not in a group|default group|keine gruppe|standardgruppe)\]?$/i;
+const ALONE = /^(?:solo|alone|single|individual|self|unassigned|no(?:team|partner|pair)?|x|0)$/;
 
 export class TeamsFile {
   /** The file as messages name it. */
@@ -57,7 +68,8 @@ export class TeamsFile {
     this.teamColumn = TEAM_TITLES.map(title => table.columnOf(title)).find(at => at >= 0) ?? -1;
     if (!hasStudents(table.header) || this.teamColumn < 0) {
       throw new ListMistake(`${this.shown}: it needs a column "id", "email" or "name", and a ` +
-        `column "team"; it has ${oneLine(table.header.join(', ')) || 'no columns'}`);
+        'column "team", with one line for each student; it has ' +
+        (oneLine(table.header.join(', ')) || 'no columns'));
     }
     const {id, accounts} = namingColumns(table);
     table.refuseRoundedIds(this.shown, [id, table.columnOf(CANVAS_USER), ...accounts]);
@@ -74,6 +86,32 @@ export class TeamsFile {
     });
     this.refuseSecondTeams(lines);
     return lines;
+  }
+
+  findSlips(lines: readonly TeamLine[], labs: readonly number[]): readonly TeamSlip[] {
+    const slips: TeamSlip[] = [];
+    const add = (kind: TeamSlip['kind'], own: readonly TeamLine[], text: string): void => {
+      const place = `${this.shown}:${this.table.rows[own[0]?.row ?? 0]?.line ?? 1}`;
+      slips.push({kind, labs, members: own.map(({member}) => member), shown: `${place}: ${text}`});
+    };
+    for (const line of lines) {
+      const extraCells = this.table.rows[line.row]!.cells.slice(this.table.header.length);
+      if (extraCells.some(Boolean)) add('extra cells', [line], 'it has more cells than the header');
+    }
+    const teams = [...groupedBy(lines.filter(({team}) => team), ({team}) => team!)];
+    if (!teams.some(([, own]) => hasPartners(own))) {
+      add('no pairs', [], 'no team has two members. Write one line for each student');
+      return slips;
+    }
+    for (const [team, own] of teams) {
+      const isForSingles = ALONE.test(groupKey(team));
+      if (hasPartners(own) && isForSingles) add('team for singles', own, `"${team}" is one team`);
+      if (hasPartners(own) || isForSingles || this.isExport) continue;
+      // An empty cell in the next line may mean "as above".
+      const below = lines.filter(line => line.row === own[0]!.row + 1 && line.team === undefined);
+      add('team of one', [...own, ...below], `"${team}" has only one member, and work is missing`);
+    }
+    return slips;
   }
 
   private readStudents(): readonly Student[] {
@@ -149,6 +187,10 @@ export class TeamsFile {
   private mistake(row: number, text: string): ListMistake {
     return new ListMistake(`${this.shown}:${this.table.rows[row]!.line}: ${text}`);
   }
+}
+
+function hasPartners(team: readonly TeamLine[]): boolean {
+  return team.some(({member}) => member !== team[0]!.member);
 }
 
 /** A name of signs, such as an emoji, is a name. A dash is not. */

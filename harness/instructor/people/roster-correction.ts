@@ -15,7 +15,7 @@ import type {Submission} from '../grader/intake/submission';
 import {CourseClock} from '../points/course-clock';
 import {refuseContradictions} from './contradictions';
 import {restoreSubmission} from './lists/member-lines';
-import {withRoster} from './lists/roster';
+import {isSameStudent, withRoster} from './lists/roster';
 import {statedOf} from '../grader/attempt-record';
 import type {HandIn} from '../journal/hand-ins';
 import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
@@ -98,9 +98,8 @@ function refuseEarlierRoster(roster: string, lines: readonly RosterLine[]): void
 }
 
 function areSamePeople(some: readonly Student[], others: readonly Student[]): boolean {
-  const keys = ['id', 'email', 'name'] as const;
   return some.length > 0 && some.length === others.length && some.every(one =>
-    others.some(other => keys.some(key => one[key] !== undefined && one[key] === other[key])));
+    others.some(other => isSameStudent(one, other)));
 }
 
 /** A refused hand-in may be the newest. Its time must not pass to the one before it. */

@@ -60,13 +60,6 @@ describe('a file of teams', () => {
     expect(() => readTeams('name,team\nBen Moog,a\n')).to.throw('"Ben Moog" needs an id or e-mail');
   });
 
-  it('gets a warning if each team has only one line', () => {
-    readTeams('id,partner,team\ns100,s101,a\ns102,s103,b\n');
-    expect(course.open().classList().teamNotes?.join()).to.include('has no team of two or more');
-    readTeams(TYPED);
-    expect(course.open().classList().teamNotes).to.deep.equal([]);
-  });
-
   const mistakes = [
     ['id,team\ns100,a\ns100,b\n', 'csv:3: Ada Lovelace (s100) is in "b", and on line 2 in "a"'],
     ['id,team\ns100,a\ns999,a\n', 'pairs.csv:3: "s999" is not in students.csv'],
@@ -74,7 +67,8 @@ describe('a file of teams', () => {
     ['id,name,team\ns999,Ben Moog,a\n', 'pairs.csv:2: "Ben Moog (s999)" is not in students.csv'],
     ['id,name,team\ns100,Ben Moog,a\n', 'but the name "Ben Moog" means Ben Moog (s101)'],
     ['id,team\ns100,a\n,a\n', 'pairs.csv:3: this line of "a" names no student'],
-    ['id,partner\ns100,s101\n', 'and a column "team"; it has id, partner'],
+    ['id,partner\ns100,s101\n', 'and a column "team", with one line for each student; it has id,'],
+    ['Team,Student 1,Student 2\na,s100,s101\n', 'with one line for each student'],
     [`${MOODLE_TITLES}\nTutors,Mon,Ben,Moog,\nPairs,a,Ben,Moog,\n`, 'Export only the grouping'],
     [`id,team\ns100,a\n${CONFLICT}`, 'pairs.csv has a conflict from git at line 3'],
     [`${CONFLICT}id,team\ns100,a\n`, 'pairs.csv has a conflict from git at line 1'],

@@ -385,7 +385,7 @@ class Roster {
         this.fail(number, `"${key}" is both ${known!.name} and ${student.name}: give each member ` +
           `of "${entry.name}" their own id, or write one name for one student`);
       }
-      students.set(key, inSections(known, student));
+      students.set(key, withSections(known, student));
     }
     const [student, ...members] = [...students.values()] as [Student, ...Student[]];
     return {
@@ -409,7 +409,7 @@ function isLabNumber(word: string): boolean {
 }
 
 /** A class list has a line for each section that a student is in. */
-function inSections(known: Student | undefined, student: Student): Student {
+export function withSections(known: Student | undefined, student: Student): Student {
   const sections = [known?.section, student.section].flatMap(one => one?.split(SECTIONS) ?? []);
   return {
     ...known, ...student,
