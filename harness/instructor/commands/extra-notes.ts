@@ -34,7 +34,7 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
 
 const COUNTS_NOTHING = 'so it counts nothing.';
 
-type Counted = Pick<ClassGrades, 'run' | 'extraStrangers' | 'extraConflicts'> &
+type Counted = Pick<ClassGrades, 'run' | 'extraStrangers'> &
   Partial<Pick<ClassGrades, 'extras' | 'grades'>>;
 
 /** A line each. */
@@ -48,7 +48,7 @@ export function isAboutEmptyList(note: string): boolean {
 }
 
 function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readonly string[] {
-  const {run: {policy, policyFile}, extraStrangers, extraConflicts} = counted;
+  const {run: {policy, policyFile}, extraStrangers} = counted;
   const list = policy[kind];
   if (list === undefined) return [];
   const {file, lines} = list;
@@ -66,7 +66,7 @@ function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readon
     ...unfilled.length === 0 ? [] : [
       `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
     ],
-    ...naming(`In ${file}, lines to correct`, extraConflicts?.[kind] ?? []),
+    ...naming(`In ${file}, lines to correct`, counted.extras?.conflicts[kind] ?? []),
     ...notesOnTwofoldNames(kind, file, counted),
     ...naming(`In ${file}, a comma may have split a number (write 2.5 or 2.0, because 2,5 is ` +
       'read as two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),

@@ -20,7 +20,6 @@ import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member, RunLine} from '../journal/journal';
-import {ownFilesKey} from '../journal/lab-inputs';
 import {findStrictLabs, findWaiting} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import {People, splitRow} from '../people/people';
@@ -59,8 +58,6 @@ export interface ClassGrades {
   readonly others: readonly string[];
   /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
   readonly extraStrangers: ExtraResults['strangers'];
-  /** Lines of those lists that contradict themselves or each other. */
-  readonly extraConflicts?: ExtraResults['conflicts'];
   readonly extras?: ExtraResults;
   readonly people: People;
   /** Submissions that a stopped run, or one with --only, has left out. */
@@ -94,8 +91,6 @@ export interface ClassGrades {
   hasHiddenDamage(grade: Grade): boolean;
   /** All names under which the student of a grade has handed in, the newest first. */
   namesOf(grade: Grade): readonly string[];
-  /** Stands for all files of a lab on which the student of a grade was graded. */
-  filesGraded(grade: Grade, lab: number): string;
 }
 
 /** Of one journal, in which a run has begun. */
@@ -171,9 +166,8 @@ export function classGradesOf(
       .filter(name => run.shard === undefined || mine.has(name)),
     unreached: unknown.filter(row => !isNobody(row)).map(row => gradeOfNobody(row, of)),
     others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
-    extraStrangers: of.extras.strangers, extraConflicts: of.extras.conflicts, extras: of.extras,
+    extraStrangers: of.extras.strangers, extras: of.extras,
     ...textsOfRows(known, of),
-    filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
   };
 }
@@ -259,12 +253,6 @@ function labsOf(
   return [...asked].sort((a, b) => a - b)
     .map(lab => ({lab, pointsMost: worthOf(policy, {number: lab, points: points.get(lab) ?? 0})}))
     .filter(({pointsMost}) => pointsMost > 0);
-}
-
-function gradedFiles(handIns: readonly HandIn[], lab: number): string {
-  // A run with a roster and one without it may have graded the same files.
-  return [...new Set(handIns.filter(({labs}) => labs.some(one => one.lab === lab))
-    .map(handIn => ownFilesKey(handIn, lab)))].sort().join();
 }
 
 /** The members of a group share a row only while nothing is one member's own. */

@@ -16,7 +16,7 @@ import {removeNow} from '../../system/remove-folder.js';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
-import type {LabGrade} from './grade';
+import type {Grade, LabGrade} from './grade';
 import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
@@ -58,7 +58,7 @@ export function movedPointsIn(
     return grade.labs.flatMap(lab => {
       const old = was.labs.find(one => one.lab === lab.lab);
       // A student who handed in something else for this lab has other points for that reason.
-      const isSame = before.filesGraded(was, lab.lab) === now.filesGraded(grade, lab.lab);
+      const isSame = gradedFiles(before, was, lab.lab) === gradedFiles(now, grade, lab.lab);
       return old !== undefined && isSame ? [{grade, old, lab}] : [];
     });
   });
@@ -69,6 +69,12 @@ export function movedPointsIn(
     submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
     because: explainMove(old, lab, now.rowOf(grade)!.handIns),
   }));
+}
+
+function gradedFiles({rowOf}: ClassGrades, grade: Grade, lab: number): string {
+  const graded = rowOf(grade)!.handIns.filter(({labs}) => labs.some(one => one.lab === lab));
+  // A run with a roster and one without it may have graded the same files.
+  return [...new Set(graded.map(handIn => ownFilesKey(handIn, lab)))].sort().join();
 }
 
 /** Tests explain nothing if the two results are of different code. */

@@ -96,7 +96,11 @@ export const feedbackZip = makerInTurn('feedback', function* write(grades, conte
   const feedbackFor = ({members: [grade], group}: Upload): Feedback => {
     if (group !== undefined) return groupFeedback(group, context);
     if (studentsOf(grade!).length > 1) {
-      return wholeFeedback(() => withoutAccounts(wholeOf(grade!, context)), context);
+      return wholeFeedback(() => {
+        // A lab's account may have an attempt that only one member has made.
+        const {accounts: _personal, ...shared} = wholeOf(grade!, context);
+        return shared;
+      }, context);
     }
     const {page, text} = wholeFeedback(() => wholeOf(grade!, context), context);
     const written = feedbackFile(files[grades.indexOf(grade!)]!);
@@ -108,11 +112,6 @@ export const feedbackZip = makerInTurn('feedback', function* write(grades, conte
   }));
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
 });
-
-/** A lab's account may have an attempt that only one member has made. */
-function withoutAccounts({accounts: _personal, ...grade}: Grade): Grade {
-  return grade;
-}
 
 function wholeFeedback(makeGrade: () => Grade, context: ReportContext): Feedback {
   return {
