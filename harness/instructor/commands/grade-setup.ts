@@ -112,7 +112,8 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} = choosePolicy(options, {isSample});
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
-  const sources = {folder, roster: options.roster, policy: asked, classList: course?.classList ?? []};
+  const classList = course?.classList ?? [];
+  const sources = {folder, roster: options.roster, policy: asked, classList};
   const {all, notes: ofFolder} = listFolder(named, sources, {course, pattern: fileNames});
   const only = onlyThose(all.submissions, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
@@ -120,8 +121,7 @@ export function setUp(
   const workers = workersAsked(options);
   const reporting = setUpReporting(options);
   const inGradebooks = studentsListedIn(reporting.files, all.submissions);
-  const filter =
-    forgottenIn(options.out, [...course?.classList ?? [], ...all.submissions, ...inGradebooks]);
+  const filter = forgottenIn(options.out, [...classList, ...all.submissions, ...inGradebooks]);
   const download = filter.filterDownload(all);
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);

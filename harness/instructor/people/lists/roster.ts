@@ -103,8 +103,7 @@ export function withRoster(
   const without = [...entries.values()].filter(entry => !used.has(entry));
   // A line with only a time may be meant for a submission that seems left out, so it adds nobody.
   const mayMisspell = omitted.length > unknown.length;
-  const ofStudents = without.filter(({student, excused, submittedAt, submittedAtByLab}) =>
-    !mayMisspell || (student ?? excused) || !(submittedAt ?? submittedAtByLab));
+  const ofStudents = without.filter(entry => !mayMisspell || !hasOnlyTime(entry));
   const isHere = presenceTest(listed);
   const about = ({name, student, students, excused}: Entry): Absent => ({
     name: stemOf(name), ...definedFields({student, students, excused}),
@@ -121,6 +120,10 @@ export function withRoster(
       ...mayMisspell ? notesOnUnusedTimes(roster, without) : [],
     ],
   };
+}
+
+function hasOnlyTime({student, excused = [], submittedAt, submittedAtByLab}: Entry): boolean {
+  return !student && excused.length === 0 && (submittedAt ?? submittedAtByLab) !== undefined;
 }
 
 /** 'ada.rar' keeps its ending beside 'ada.zip', but one line is good for both. */
