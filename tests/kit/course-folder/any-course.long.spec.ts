@@ -105,7 +105,7 @@ class Term {
   check(printed: string | undefined, graded?: Grading): void {
     const {model, reported} = this;
     const cells = model.students.flatMap(who =>
-      LABS.map(lab => ({who, lab, key: `${who} ${lab}`, now: model.points(who, lab)})));
+      LABS.map(lab => ({who, lab, key: `${who} ${lab}`, now: model.cell(who, lab)})));
     expect(this.trial.gradebook()).to.deep.equal(Object.fromEntries(model.students.map(who => {
       const labs = LABS.map(lab => model.cell(who, lab));
       const total = labs.reduce((sum, one) => (one === undefined ? sum : (sum ?? 0) + one));
@@ -116,8 +116,10 @@ class Term {
       const before = reported.get(key);
       const isInTable = before === undefined && lab === graded?.lab;
       const start = `${NAMES[who]} (${idOf(who)})  lab ${lab}: `;
+      // The zeros of a first grading are no moves, and neither is their end when it is undone.
+      const isUngraded = cells.every(cell => cell.lab !== lab || cell.now === undefined);
       if (before === now) expect(printed).to.not.include(start);
-      else if (!isInTable) {
+      else if (!isInTable && !(isUngraded && before === 0)) {
         expect(printed).to.include(`${start}${before ?? 'none'} -> ${now ?? 'none'}`);
       }
       if (before !== now && graded !== undefined && lab !== graded.lab) {
