@@ -135,7 +135,6 @@ export function classGradesOf(
   const people = knownPeople ?? new People(runs, handIns);
   const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
   const of = classOf({runs, handIns, people, teams});
-  const {labs} = of;
   const {lists, doubts, damaged} = handIns;
   const rows = teams.flatMap(team => (needsOwnRows(team, of) ? splitRow(team) : [team]));
   const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
@@ -145,17 +144,18 @@ export function classGradesOf(
     names.every(name => members.get(name)?.handedInNothing === true || handIns.of(name).length > 0);
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
+  const gradeOfAny = (row: Row): Grade => (hasHandIns(row) ? gradeOf : gradeOfNobody)(row, of);
   const grades = [
     ...[...known.values()].map(row => unchanged?.get(row) ?? gradeOf(row, of)),
     ...nobody.map(row => gradeOfNobody(row, of)),
   ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
   return {
-    run, labs, people, grades, acts: handIns.acts, entries: of.entries, waiting: of.waiting,
-    listHistory: () => handIns.history,
+    run, people, grades, labs: of.labs, entries: of.entries, waiting: of.waiting,
+    acts: handIns.acts, listHistory: () => handIns.history,
     journal: {runs: handIns.runs, lists, doubts, damaged},
     downloads: runs.filter(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
-    gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
+    gradeFrom: (row, some) => gradeOfAny({...row, handIns: some}),
     byFormerRules: version =>
       classGradesOf(runs.with(-1, {...run, policy: withFormerRules(run.policy, version)}), handIns),
     reach: of.reach instanceof Reach ? of.reach : undefined,
@@ -170,10 +170,6 @@ export function classGradesOf(
     ...textsOfRows(known, of),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
   };
-}
-
-function gradeOfRow(row: Row, of: Class): Grade {
-  return hasHandIns(row) ? gradeOf(row, of) : gradeOfNobody(row, of);
 }
 
 function textsOfRows(
