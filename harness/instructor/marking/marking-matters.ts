@@ -95,6 +95,8 @@ function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
     const shown = oneLine(`${label} (${[...lacking].join('; ')})`, Infinity);
     const doubt = {kind: 'lacking', facts: [label, ...ids]};
+    // Version 0.9.0 took this confirmation from any student.
+    if (doubtCode(doubt, grades.grades) === undefined) return [];
     return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
   });
   return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +

@@ -7,7 +7,9 @@ import {countOf} from '../../report/markup';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, doubtCode, HOW_TO_CONFIRM, identifyPeople} from '../points/confirmations';
+import {
+  canConfirm, doubtCode, hasConfirmed, HOW_TO_CONFIRM, identifyPeople,
+} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {teamIn} from '../points/reach';
@@ -60,11 +62,11 @@ export function unlessConfirmed(
   const team = doubt.people ?? findTeam(item, grades);
   const own = grades.grades.filter(grade => grades.rowOf(grade)?.people.some(person =>
     team.includes(person)));
-  // Any student may hold the confirmation of an item without a grade, and may have left since.
+  // Any student may hold a confirmation, and may have left since. Former codes had no people.
   const ofLeavers = [...grades.people.removed].flatMap(person => grades.entries.standing(person));
-  const holders = item.submission === undefined ? [...grades.grades, {comments: ofLeavers}] : own;
-  const code = doubtCode({...doubt, people: identifyPeople(team, grades), lab}, holders);
-  if (code === undefined) return [];
+  const holders = [...grades.grades, {comments: ofLeavers}];
+  const code = doubtCode({...doubt, people: identifyPeople(team, grades), lab}, own);
+  if (code === undefined || holders.some(holder => hasConfirmed(holder, code))) return [];
   // Results without a course show no code, because no command takes it.
   return [canConfirm(grades) ? {...item, code} : item];
 }
