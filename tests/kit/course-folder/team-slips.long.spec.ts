@@ -28,6 +28,7 @@ describe('a slip in a file of teams', () => {
     [`${PAIR}s102,No Team\ns103,no team\n`, 'pairs.csv:4: "No Team" is one team'],
     [`${PAIR}s102,solo\ns103,solo\n`, 'pairs.csv:4: "solo" is one team'],
     [`${PAIR}s102,Lynx,s103\n`, 'pairs.csv:4: it has more cells than the header'],
+    ['id,team,\ns100,a,\ns101,a,\ns102,b,s103\n', ':4: it has more cells than the header'],
     [`${PAIR}s102,Lynx\ns103,Lnyx\n`, 'pairs.csv:5: "Lnyx" has only one member'],
     [`${PAIR}s102,Lynx\ns103,\n`, 'pairs.csv:4: "Lynx" has only one member'],
     ['id,partner,team\ns100,s101,a\ns102,s103,b\n', 'pairs.csv:2: no team has two members'],
