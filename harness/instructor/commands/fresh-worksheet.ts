@@ -9,9 +9,7 @@ import {WrongUse} from '../../system/wrong-use';
 import type {CourseFolder} from '../course-folder/course';
 import type {PeopleLine} from '../journal/journal';
 import {listOf} from '../journal/run-line';
-import {
-  isReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET, worksheetIn,
-} from '../journal/worksheets';
+import {hasReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET} from '../journal/worksheets';
 import {hasMoodleName, isHiddenByMoodle} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
@@ -46,7 +44,7 @@ export function recordFreshWorksheet(
 ): ClassGrades {
   const before = change.record();
   const act = makeWorksheetAct(worksheet, labs, before, course.policy);
-  if (act && isReplacedWorksheet(worksheetIn(act)!, before.acts)) change.say(REPLACED_WORKSHEET);
+  if (act && hasReplacedWorksheet(act, before.acts)) change.say(REPLACED_WORKSHEET);
   else if (act !== undefined) {
     const list = listRevealedNames(worksheet, labs, {course, grades: before});
     change.journal.record(act, list && {...list, act: act.id});

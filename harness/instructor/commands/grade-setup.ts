@@ -24,7 +24,7 @@ import {HandIns} from '../journal/hand-ins';
 import {journalFile, journalsIn} from '../journal/journal';
 import {readActLines} from '../journal/journal-lines';
 import {isSampleRun} from '../journal/sample-runs';
-import {isReplacedWorksheet, REPLACED_WORKSHEET, worksheetIn} from '../journal/worksheets';
+import {hasReplacedWorksheet, REPLACED_WORKSHEET} from '../journal/worksheets';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
@@ -258,8 +258,7 @@ function withDates(act: ActLine, {files: {moodle: given}, outFolder}: Reporting,
   const labs = given.lab === undefined ? act.labs : [given.lab];
   const worksheet = recordWorksheet(given, {...use, labs});
   const dated = filter.filterAct({...act, worksheet}) ?? act;
-  const history = readActLines(journalFile(outFolder));
-  const isReplaced = isReplacedWorksheet(worksheetIn(dated) ?? worksheet, history);
+  const isReplaced = hasReplacedWorksheet(dated, readActLines(journalFile(outFolder)));
   return isReplaced ? {act, notes: [REPLACED_WORKSHEET]} : {act: dated, notes: []};
 }
 

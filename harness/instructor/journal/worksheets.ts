@@ -9,8 +9,8 @@ import {isDeepStrictEqual} from 'node:util';
 import {undoneIds} from './acts';
 import type {ActLine, StudentReference} from './acts';
 
-export const REPLACED_WORKSHEET = 'These dates were read before, and a later worksheet has ' +
-  'replaced them. It still counts, unless you undo it';
+export const REPLACED_WORKSHEET = 'These dates were ignored, because a later worksheet has ' +
+  'replaced them. To return to them, find that one in the history, and undo it';
 
 /** One row of a worksheet. All times are in ISO 8601. */
 export interface WorksheetEntry {
@@ -57,11 +57,12 @@ export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefin
 }
 
 /** Such a record is left out, so that repeating a command takes back no later extension. */
-export function isReplacedWorksheet(record: WorksheetRecord, history: readonly ActLine[]): boolean {
+export function hasReplacedWorksheet(act: ActLine, history: readonly ActLine[]): boolean {
+  const record = worksheetIn(act);
   const undone = undoneIds(history);
   const acts = history.filter(({id}) => !undone.has(id));
-  const wasGiven = acts.some(act => isDeepStrictEqual(worksheetIn(act), record));
-  return wasGiven && isNewWorksheet(record, acts);
+  const wasGiven = acts.some(earlier => isDeepStrictEqual(worksheetIn(earlier), record));
+  return record !== undefined && wasGiven && isNewWorksheet(record, acts);
 }
 
 /** Returns false if the newest record of each of its labs says the same already. */
