@@ -189,3 +189,25 @@ for (const {kind, name, file} of PLATFORMS) {
     });
   });
 }
+
+describe('the feedback for partners who share a grade, and have each uploaded', () => {
+  let trial: TrialCourse;
+  before(() => {
+    trial = new TrialCourse({
+      formats: ['feedback'], teams: {1: 'teams.csv'},
+      students: {Red: {override: {points: 2, why: 'Copied'}}},
+    });
+  });
+  after(() => trial.remove());
+
+  it('is their whole page under both uploads', async () => {
+    const files = ['lovelaceada_4100_71_log.ts', 'moogben_4101_72_log.ts'];
+    trial.write('course/teams.csv', 'id,team\ns100,Red\ns101,Red\n');
+    for (const file of files) trial.write(`lab1/${file}`, '// 7\n');
+    await trial.grade(1, 'lab1', {at: handedInOn(0)});
+    const pages = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+    for (const file of files) {
+      expect(String(Buffer.from(pages[file]!)), file).to.include('has set 2 points: Copied');
+    }
+  });
+});

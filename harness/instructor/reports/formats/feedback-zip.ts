@@ -93,8 +93,8 @@ function commentFile({text}: Feedback): Uint8Array {
 
 export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
   const files = fileNamesOf(grades.map(({submission}) => submission));
-  const feedbackFor = ({members: [grade], group}: Upload): Feedback => {
-    if (group !== undefined) return groupFeedback(group, context);
+  const feedbackFor = ({members: [grade, otherGrade], group}: Upload): Feedback => {
+    if (group && (otherGrade || group.hasOutsider)) return groupFeedback(group, context);
     if (studentsOf(grade!).length > 1) {
       return wholeFeedback(() => {
         // A lab's account may have an attempt that only one member has made.

@@ -95,7 +95,7 @@ export function studentPage(
   return feedbackPage(grade, pageSetting({...context, kit}));
 }
 
-/** The page of a group whose members' own pages differ. @param shared is their shared part. */
+/** The page of a group whose members have a grade each. */
 export function groupPage(
   shared: SharedPart, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
 ): string {
