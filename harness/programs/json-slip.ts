@@ -1,18 +1,20 @@
 /**
- * Finds the first place at which a line stops being one JSON value, and the rule that it breaks.
+ * Finds the first place at which a text stops being one JSON value, and the rule that it breaks.
  *
  * Promises: the result is the same on every Node.js, whose own parser's messages differ. A rule
- * quotes nothing from the line, so equal slips are counted as one problem.
- * Read next: bad-lines.ts, which shows the place.
+ * quotes nothing from the text, so equal slips are counted as one problem.
+ * Read next: bad-lines.ts and instructor/points/json-text.ts, which show the place.
  */
 
 export interface JsonSlip {
   /** The number of characters before the slip. */
   readonly offset: number;
   readonly rule: string;
+  /** Set if the text ends too early, or goes on after its value. `rule` then speaks of an answer. */
+  readonly isAtEnd?: true;
 }
 
-const SPACE = /[ \t\r]*/y;
+const SPACE = /[ \t\r\n]*/y;
 const PLAIN_TEXT = /[ !#-[\]-\uffff]*/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
 const WORD = /[\w.+<>-]*/y;
@@ -30,6 +32,13 @@ const RULES_FOR_VALUES: readonly (readonly [RegExp, string])[] = [
   [/^[\d.+-]/, 'a number looks like 7, -7 or 0.5, and a string needs double quotes'],
   [/^[\p{L}_]/u, 'a string needs double quotes, and so does the name of a constant'],
 ];
+
+const RULES_AFTER_VALUE: Readonly<Record<string, string>> = {
+  '{': 'each answer needs a line of its own',
+  '}': 'all brackets are closed already',
+  ']': 'all brackets are closed already',
+  ',': 'the answer\'s last bracket is closed already',
+};
 
 class SlipFound extends Error {
   constructor(readonly slip: JsonSlip) {
@@ -62,10 +71,9 @@ class JsonScanner {
     } while (this.closers.length > 0);
     const next = this.peek();
     if (next === '') return;
-    if (next === '{') this.fail('each answer needs a line of its own');
-    if (next === '}' || next === ']') this.fail('all brackets are closed already');
-    if (next === ',') this.fail('the answer\'s last bracket is closed already');
-    this.fail('an answer ends its line, and everything else goes to standard error');
+    const rule = RULES_AFTER_VALUE[next] ??
+      'an answer ends its line, and everything else goes to standard error';
+    throw new SlipFound({offset: this.offset, rule, isAtEnd: true});
   }
 
   /** Returns false if it has opened a list or an object, whose first value comes next. */
@@ -112,7 +120,7 @@ class JsonScanner {
       this.skip(PLAIN_TEXT);
     } while (this.skip(ESCAPE) !== '');
     const next = this.line.charAt(this.offset);
-    if (next === '') {
+    if (next === '' || next === '\n' || this.line.startsWith('\r\n', this.offset)) {
       const rule = 'a string needs its closing quote, and a newline in it is written as \\n';
       throw new SlipFound({offset: this.offset, rule});
     }
@@ -151,6 +159,7 @@ class JsonScanner {
 
   private fail(rule: string): never {
     const {offset, line} = this;
-    throw new SlipFound({offset, rule: offset === line.length ? UNFINISHED : rule});
+    if (offset < line.length) throw new SlipFound({offset, rule});
+    throw new SlipFound({offset, rule: UNFINISHED, isAtEnd: true});
   }
 }

@@ -46,7 +46,7 @@ describe('a file that an instructor gives', () => {
 
   it('has its mistake named after the longest text that it may hold', () => {
     fs.writeFileSync(file, `{"a": "${'x'.repeat(4_190_000)}",}`);
-    expectRefusal(asPolicy, /line 1: remove the comma/);
+    expectRefusal(asPolicy, /line 1: no comma may follow/);
   });
 
   it('gets no endless list of mistakes', () => {

@@ -15,18 +15,18 @@ const SAVED: Readonly<Record<string, Buffer>> = {
 };
 
 const MISTAKES: readonly (readonly [string, string])[] = [
-  ['{"a": 1\n "b": 2}', 'line 2: a comma or a closing bracket is expected before "b": 2}'],
-  ['{\n\n"a" 1}', 'line 3: a colon is expected before 1}'],
-  ['{\n"a": \'x\'}', 'line 2: a value (text goes in "double quotes") is expected before \'x\'}'],
-  ['{\na: 1}', 'line 2: a name in "double quotes" is expected before a: 1}'],
-  ['{"a": [1,\n2', 'line 2: a comma or a closing bracket is expected where the file ends'],
-  ['{"file":\n"C:\\data"}', 'line 2: a value (text goes in "double quotes") is expected before ' +
-    '"C:\\data"}'],
-  ['{"a": 01}', 'line 1: a value (text goes in "double quotes") is expected before 01}'],
-  ['{}\n}', 'line 2: a comma or a closing bracket is expected before }'],
-  ['{"a": [],\n "b": {"c": 3},\n}', 'line 2: remove the comma before the closing }'],
-  ['[1, ]', 'line 1: remove the comma before the closing ]'],
-  ['', 'line 1: a value (text goes in "double quotes") is expected where the file ends'],
+  ['{"a": 1\n "b": 2}', 'line 2: a comma or } must come here (at "b": 2})'],
+  ['{\n\n"a" 1}', 'line 3: a colon must follow a field\'s name (at 1})'],
+  ['{\n"a": \'x\'}', 'line 2: JSON has double quotes, not single ones (at \'x\'})'],
+  ['{\na: 1}', 'line 2: a field\'s name must come here, in double quotes (at a: 1})'],
+  ['{"a": [1,\n2', 'line 2: the file ends before its JSON is complete'],
+  ['{"file":\n"C:\\data"}', 'line 2: JSON has no such escape, and a backslash is written as \\\\'],
+  ['{"a": "x,\r\n"b": 1}', 'line 1: a string needs its closing quote'],
+  ['{"a": 01}', 'line 1: a number looks like 7, -7 or 0.5, and a string needs double quotes'],
+  ['{}\n}', 'line 2: all brackets are closed already (at })'],
+  ['{"a": [],\n "b": {"c": 3},\n}', 'line 2: no comma may follow the last item'],
+  ['[1, ]', 'line 1: no comma may follow the last item'],
+  ['', 'line 1: the file ends before its JSON is complete'],
 ];
 
 describe('JSON of a person', () => {
