@@ -16,7 +16,6 @@ import type {AdjustLine} from '../marking/adjust-entries';
 import {StudentFinder} from '../people/find-student';
 import type {ClassGrades} from '../points/class-grades';
 import {confirmationText} from '../points/confirmations';
-import type {Grade} from '../points/grade';
 import {pointsByStudent} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {CodedItem, Matter} from '../reports/formats/report-maker';
@@ -74,10 +73,12 @@ function listLines(
   const lines = items.flatMap(({submission, labs}) => {
     // Any student can hold the confirmation of an item without a submission.
     const holder = grades.grades.find(one => (submission === undefined
-      ? one.labs.some(({lab}) => labs?.includes(lab) ?? true) : one.submission === submission));
+      ? one.labs.some(own => labs?.includes(own.lab) ?? true) : one.submission === submission));
     const grade = holder ?? grades.grades[0];
     if (grade === undefined) return [];
-    const points = {lab: chooseLab(grade, labs, grades), points: 0, reason: confirmationText(code)};
+    // A code counts in any lab, but a comment needs one.
+    const lab = labs?.[0] ?? (grade.labs.at(-1) ?? grades.labs.at(-1))?.lab ?? 1;
+    const points = {lab, points: 0, reason: confirmationText(code)};
     return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
   });
   if (lines.length > 0) return [...new Map(lines.map(line => [line.person, line])).values()];
@@ -91,9 +92,4 @@ function findItems(code: string, matter: Matter): readonly CodedItem[] {
     /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
   if (isOfWhole) return [{code, submission: undefined, labs}];
   return codedItems.filter(item => item.code === code);
-}
-
-/** A code counts in any lab, but a comment needs one. */
-function chooseLab(grade: Grade, labs: CodedItem['labs'], grades: ClassGrades): number {
-  return labs?.[0] ?? (grade.labs.at(-1) ?? grades.labs.at(-1))?.lab ?? 1;
 }

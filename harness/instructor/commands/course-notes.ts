@@ -13,6 +13,7 @@ import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import {findHiddenStudents, listOwnerOptions} from '../people/moodle-download';
+import {areSamePeople} from '../people/declared-teams';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import {studentLabel} from '../points/point-changes';
@@ -79,7 +80,12 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person)),
     ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
   const leavers = listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades))
-    .flatMap(item => unlessConfirmed(item, {kind: 'left', people: item.people, facts: []}, grades));
+    .flatMap(({people, shown}) => {
+      // A student who hands in another lab on his own may not have left after all.
+      const own = [...grades.people.owners].filter(([, team]) => areSamePeople(team, people));
+      const facts = [...new Set(own.flatMap(([{assignment}]) => assignment))].sort();
+      return unlessConfirmed({shown}, {kind: 'left', people, facts}, grades);
+    });
   const ofEmptyList = {
     text: 'students.csv lists nobody, so the class is whoever has handed in',
     remedy: 'Save your class list as students.csv',

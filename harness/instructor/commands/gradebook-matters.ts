@@ -6,7 +6,7 @@
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, hasConfirmed, identifyPeople} from '../points/confirmations';
+import {doubtCode, hasConfirmed, identifyPeople, listHolders} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
@@ -31,7 +31,7 @@ export function findUploadMatters(
   const askedLabs = files.uploadLabs ?? written.askedLabs;
   const matters = tryUploads(uploads, grades, askedLabs);
   const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code}) =>
-    code === undefined || !grades.grades.some(grade => hasConfirmed(grade, code)));
+    code === undefined || !listHolders(grades).some(holder => hasConfirmed(holder, code)));
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
   const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;
@@ -50,13 +50,13 @@ function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): read
     if (matter.code !== undefined) return matter;
     const {text, labs, submissions = []} = matter;
     const names = submissions.flat();
-    const team = names.flatMap(submission => findTeam({submission}, grades));
+    const team = names.flatMap(submission => findTeam({submission, labs: labs ?? []}, grades));
     // The numbers in these texts are facts, but the names of rows are not.
     const words = names.reduce((rest, name) => rest.replace(name, ''), text);
     const code = doubtCode({
       kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
       former: [...formerWords(matter), ...formerFacts],
-    }, grades.grades);
+    }, listHolders(grades));
     return code === undefined ? [] : {...matter, code};
   });
 }

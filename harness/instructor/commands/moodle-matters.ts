@@ -16,7 +16,7 @@ import {momentInWords} from '../points/lateness';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {dueDatesIn} from '../points/policy';
 import type {Matter} from '../reports/formats/report-maker';
-import {asHarmless, confirmableMatter, listingMatter} from '../reports/matters';
+import {asHarmless, listingMatter, offerConfirmation} from '../reports/matters';
 import type {CountedWords} from '../reports/matters';
 
 /** A grade in the lab, with the worksheet's row of one of its students. */
@@ -196,7 +196,7 @@ class WorksheetCheck {
     if (!canConfirm(this.grades)) return [ofLab];
     const remedy = `${matter.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
     const doubt = {kind: 'moodle', lab: this.lab, facts};
-    return confirmableMatter({...ofLab, remedy}, doubt, this.grades.grades);
+    return offerConfirmation({...ofLab, remedy}, doubt, this.grades);
   }
 
   private howToExtend(): string {

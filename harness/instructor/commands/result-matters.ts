@@ -9,7 +9,7 @@ import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, doubtCode} from '../points/confirmations';
+import {canConfirm, doubtCode, listHolders} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
@@ -75,7 +75,7 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
     ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
   // Free time may come into doubt after staff have confirmed the lab's own penalties.
   const open = [...groupedBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
-    .filter(own => doubtCode(identify(own), grades.grades) !== undefined);
+    .filter(own => doubtCode(identify(own), listHolders(grades)) !== undefined);
   return [...groupedBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
     const gist = summarizeItems(own,
       ['submission is late by the times of files', 'submissions are late by the times of files']);

@@ -13,6 +13,7 @@ import type {OwnerChange} from '../course-folder/team-edits';
 import {areSamePeople} from '../people/declared-teams';
 import type {TeamPart} from '../people/declared-teams';
 import {hasMoodleName} from '../people/moodle-download';
+import {nameList} from '../people/name-list';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
@@ -93,22 +94,20 @@ function hasMissed(grade: Grade | undefined, lab: number): boolean {
 }
 
 function findOtherOwners(grades: ClassGrades): readonly Matter[] {
-  const changes = findUnseenOwnerChanges(grades.people);
-  if (changes.length === 0) return [];
+  const changesByLab = groupedBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
   const gradesByPerson = mapGradesByPerson(grades);
-  const items = [...groupedBy(changes, ({lab}) => lab)].flatMap(([lab, own]) => {
-    const shown = [...new Set(own.map(describeChange))];
+  const items = [...changesByLab].flatMap(([lab, own]) => {
+    const moves = [...new Set(own.map(describeChange))];
     const people = [...new Set(own.flatMap(({before, after}) => [...before, ...after]))];
     const [grade] = people.flatMap(person => gradesByPerson.get(person) ?? []);
     if (grade === undefined) return [];
-    // One edit of the teams is one doubt, however many submissions it concerns.
-    return shown.flatMap(text => unlessConfirmed(
-      {shown: text, submission: grade.submission, labs: [lab]},
-      {kind: 'owners', people, facts: [shown]}, grades));
+    // A lab's file of teams is right or wrong as a whole, so the lab is one item.
+    const item = {shown: nameList(moves), submission: grade.submission, labs: [lab]};
+    return unlessConfirmed(item, {kind: 'owners', people, facts: [moves]}, grades);
   });
   return listingMatter('Graded with other teams than this course declares (correct the file of ' +
     `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,
-  ['submission was graded with other teams', 'submissions were graded with other teams'], IN_TEXT);
+  ['lab was graded with other teams', 'labs were graded with other teams'], IN_TEXT);
 }
 
 /** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */

@@ -8,7 +8,7 @@ import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {doubtCode, HOW_TO_CONFIRM, listHolders} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
@@ -16,7 +16,7 @@ import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
+import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
@@ -58,8 +58,9 @@ function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly
   const doubled = grades.labs.flatMap(({lab, pointsMost}) => {
     const points = settledPoints(grade, lab) ?? 0;
     if (points <= pointsMost || !hasDoubledAdjustment(grade, lab)) return [];
-    const result = `${label} has ${points} of ${pointsMost} points in lab ${lab}`;
-    return {shown: `${result} (an adjustment was entered twice)`, submission, labs: [lab]};
+    const shown = `${label} has ${points} of ${pointsMost} points in lab ${lab} ` +
+      '(an adjustment was entered twice; see course history)';
+    return {shown, submission, labs: [lab]};
   });
   const lowered = columns.filter(({points, pointsMost}) => points > pointsMost).map(column => {
     const why = `${oneLine(column.title)} is ${column.points} of ${column.pointsMost}`;
@@ -94,10 +95,8 @@ function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
     const ids = entries.map(({id}) => id).sort();
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
     const shown = oneLine(`${label} (${[...lacking].join('; ')})`, Infinity);
-    const doubt = {kind: 'lacking', facts: [label, ...ids]};
-    // Version 0.9.0 took this confirmation from any student.
-    if (doubtCode(doubt, grades.grades) === undefined) return [];
-    return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
+    const code = doubtCode({kind: 'lacking', lab, facts: [label, ...ids]}, listHolders(grades));
+    return code === undefined ? [] : {shown, submission: grade.submission, labs: [lab], code};
   });
   return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
     `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
@@ -119,7 +118,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
   const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
-  const code = doubtCode({kind: 'unmarked', lab, facts: work}, grades.grades);
+  const code = doubtCode({kind: 'unmarked', lab, facts: work}, listHolders(grades));
   if (code === undefined) return [];
   const verb = unmarked.length === 1 ? 'is' : 'are';
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;

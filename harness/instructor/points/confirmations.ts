@@ -11,7 +11,7 @@ import type {Person} from '../people/register';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
 
-type StaffTexts = Pick<Grade, 'adjustments'> & {readonly comments?: readonly {text: string}[]};
+export type StaffTexts = Pick<Grade, 'adjustments'> & {comments?: readonly {text: string}[]};
 
 /** A doubt's identity. It has no name of a row, because that changes with later labs. */
 export interface Doubt {
@@ -64,6 +64,11 @@ export function doubtCode(doubt: Doubt, holders: readonly StaffTexts[]): string 
 
 function hashCode(values: readonly unknown[]): string {
   return crypto.createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 6);
+}
+
+/** Any student may hold a confirmation, and may have left since. */
+export function listHolders({grades, people, entries}: ClassGrades): readonly StaffTexts[] {
+  return [...grades, {comments: [...people.removed].flatMap(person => entries.standing(person))}];
 }
 
 export function hasConfirmed({adjustments = [], comments = []}: StaffTexts, code: string): boolean {

@@ -8,10 +8,9 @@ import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {
-  canConfirm, doubtCode, hasConfirmed, HOW_TO_CONFIRM, identifyPeople,
+  canConfirm, doubtCode, hasConfirmed, HOW_TO_CONFIRM, identifyPeople, listHolders,
 } from '../points/confirmations';
-import type {Doubt} from '../points/confirmations';
-import type {Grade} from '../points/grade';
+import type {Doubt, StaffTexts} from '../points/confirmations';
 import {teamIn} from '../points/reach';
 import type {Matter, MatterGist} from './formats/report-maker';
 
@@ -60,13 +59,11 @@ export function unlessConfirmed(
 ): readonly MatterItem[] {
   const lab = item.labs?.[0];
   const team = doubt.people ?? findTeam(item, grades);
+  // Former codes had no people, so they count only in the team's own texts.
   const own = grades.grades.filter(grade => grades.rowOf(grade)?.people.some(person =>
     team.includes(person)));
-  // Any student may hold a confirmation, and may have left since. Former codes had no people.
-  const ofLeavers = [...grades.people.removed].flatMap(person => grades.entries.standing(person));
-  const holders = [...grades.grades, {comments: ofLeavers}];
   const code = doubtCode({...doubt, people: identifyPeople(team, grades), lab}, own);
-  if (code === undefined || holders.some(holder => hasConfirmed(holder, code))) return [];
+  if (code === undefined || listHolders(grades).some(texts => hasConfirmed(texts, code))) return [];
   // Results without a course show no code, because no command takes it.
   return [canConfirm(grades) ? {...item, code} : item];
 }
@@ -81,9 +78,9 @@ export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): r
 
 /** Gives a matter one code, and returns no matter once staff have confirmed it. */
 export function confirmableMatter(
-  matter: Matter, doubt: Doubt, grades: readonly Grade[],
+  matter: Matter, doubt: Doubt, holders: readonly StaffTexts[],
 ): readonly Matter[] {
-  const code = doubtCode(doubt, grades);
+  const code = doubtCode(doubt, holders);
   if (code === undefined) return [];
   const fillIn = (text: string): string => text.replace(HOW_TO_CONFIRM, confirmCommand(code));
   const remedy = matter.remedy === undefined ? IN_TEXT : fillIn(matter.remedy);
@@ -94,7 +91,7 @@ export function confirmableMatter(
 export function offerConfirmation(
   matter: Matter, doubt: Doubt, grades: ClassGrades,
 ): readonly Matter[] {
-  return canConfirm(grades) ? confirmableMatter(matter, doubt, grades.grades) : [matter];
+  return canConfirm(grades) ? confirmableMatter(matter, doubt, listHolders(grades)) : [matter];
 }
 
 /** Version 0.9.0 made some codes from these words, so a change to them ends its confirmations. */
@@ -110,7 +107,7 @@ export function confirmableByLab(
   const offer = (own: typeof items) => listingMatter(what, own, words, IN_TEXT).flatMap(matter => {
     const team = new Set(own.flatMap(item => findTeam(item, grades)));
     const people = identifyPeople([...team], grades);
-    const facts = [...new Set(own.map(item => JSON.stringify(item.facts)))].sort();
+    const facts = [...new Set(own.map(item => JSON.stringify([item.labs, item.facts])))].sort();
     const doubt = {kind, people, lab: matter.labs?.[0], facts, former: formerWords(matter)};
     return offerConfirmation(matter, doubt, grades);
   });

@@ -72,7 +72,8 @@ describe('a course', () => {
     expect(await adjust('cleo', '1', '+2', 'oral check')).to.not.include('With adjustments');
     const note = /With adjustments, .* has 11 of 10 points in lab 1/;
     expect(await adjust('cleo', '1', '+2', 'oral check')).to.match(note);
-    expect(statusLines(trial.open()).join('\n')).to.match(note);
+    expect(statusLines(trial.open()).join('\n'))
+      .to.match(/above its maximum.* has 11 of 10 points in lab 1 .*twice; see course history/);
   });
 
   it('shows the reason for points by hand to that student alone', async () => {

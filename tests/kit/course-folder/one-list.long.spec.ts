@@ -68,6 +68,16 @@ describe('the list of a course', () => {
     }
   });
 
+  it('counts the codes of version 0.9.0, each for its own student', async () => {
+    await gradeDoubtfulLab();
+    for (const code of ['220efd', '9a9318']) {
+      for (const id of ['s100', 's101']) await adjust(id, '1', '0', `checked ${code}`);
+    }
+    await adjust('s102', '1', '0', 'checked e4b7c3');
+    expect(listCodes()).to.have.length(1);
+    expect(status()).to.match(/s103 \[\w{6}\]/);
+  });
+
   it('gets no confirmed item back by a step in another lab', async () => {
     await gradeDoubtfulLab();
     await confirmAll();
@@ -79,7 +89,8 @@ describe('the list of a course', () => {
     ];
     for (const step of steps) {
       await step();
-      expect(status()).not.to.match(/\blab 1\b|refused in/);
+      // The first line gives the sizes of each lab's teams.
+      expect(status().replace(/.*/, '')).not.to.match(/\blab 1\b|refused in/);
     }
   });
 
@@ -98,6 +109,36 @@ describe('the list of a course', () => {
     await confirmAll();
     takeOffList('s100');
     expect(status()).to.match(/Taken off students.csv.*s100/).and.not.include('s102');
+  });
+
+  it('asks again if the same file is late in another lab', async () => {
+    trial.write('canvas/lovelaceada_LATE_4100_77_log.ts', '// 8\n');
+    await trial.grade(1, 'canvas');
+    await confirmAll();
+    await trial.grade(2, 'canvas');
+    expect(status()).to.match(/Canvas marks these.*\(lab 2\)/).and.not.include('(lab 1)');
+  });
+
+  it('asks again if a student who was said to have left hands in another lab', async () => {
+    for (const student of [0, 1]) trial.handIn(`lab/${idOf(student)}`, 8);
+    await trial.grade(1, 'lab');
+    takeOffList('s101');
+    await confirmAll();
+    trial.handIn('second/s101', 9);
+    await trial.grade(2, 'second');
+    expect(status()).to.match(/Taken off students.csv.*s101/);
+  });
+
+  it('keeps a doubt about a whole lab settled when its holder leaves', async () => {
+    trial.handIn('first/s102', 8);
+    await trial.grade(1, 'first', {at: handedInOn(0)});
+    trial.write('canvas/zed_LATE_4100_77_log.ts', '// 8\n');
+    await trial.grade(1, 'canvas');
+    expect(status()).to.include('Canvas marks these');
+    await confirmAll();
+    expect(trial.read('results/journal.jsonl')).to.match(/s102.*checked|checked.*s102/);
+    takeOffList('s102');
+    expect(status()).not.to.include('Canvas marks these');
   });
 
   for (const pointsMost of [3, 5, 8]) {

@@ -55,8 +55,9 @@ describe('declared teams in a shared course', () => {
     course.write('course/pairs.csv', SWAPPED);
 
     expect(await report()).to.include('Check course status before you upload');
-    const [, code] = /lab 1, s100: .*? -> Ada Lovelace \(s100\) and Cleo Ash \(s102\) \[(\w+)\]/
-      .exec(status())!;
+    expect(status()).to.match(/lab 1, s100: .*? -> Ada Lovelace \(s100\) and Cleo Ash \(s102\)/);
+    const [code, ...others] = status().match(/(?<=\[)\w{6}(?=\])/g)!;
+    expect(others).to.deep.equal([]);
     const confirmation = {student: 's101', part: '1', points: '0', reason: `checked ${code}`};
     await printedBy(() => adjustPoints(course.open(), confirmation));
     expect(status()).not.to.include(OTHER_TEAMS);

@@ -122,14 +122,12 @@ function findLabs(grade: Grade, {kind, text}: Flag): readonly Pick<LabGrade, 'la
 function identifyWork(grade: Grade, {kind, text}: Flag): unknown {
   const {digest, labs, refusals = []} = grade;
   if (kind === 'files') return digest;
-  if (kind === 'refused') {
-    return refusals
-      .filter(({reason}) => reason === text)
-      .map(({lab, submittedAt}) => [submittedAt, labs.find(own => own.lab === lab)?.checksum]);
-  }
+  if (kind === 'unconfirmed') return findLabs(grade, {kind, text}).map(({checksum}) => checksum);
   // Pasted lines stay in the files of later labs, so their places are enough.
   if (kind === 'pasted') return '';
-  return findLabs(grade, {kind, text}).map(({checksum}) => checksum);
+  return refusals
+    .filter(({reason}) => reason === text)
+    .map(({lab, submittedAt}) => [submittedAt, labs.find(own => own.lab === lab)?.checksum]);
 }
 
 /** A row still says that its code does not compile, after a mark has settled that. */
