@@ -51,7 +51,8 @@ describe('the notice about a slow test', () => {
   const at = useCopy();
   let place: string;
   before(() => {
-    const copying = 'this.entries = this.entries.slice().reverse().slice().reverse().concat(entry)';
+    // A copy that replaces the array would be counted, and the long request left out.
+    const copying = 'this.entries.push(this.entries.concat(entry).reverse().slice()[0]!)';
     edit(at(), 'log.ts', 'this.entries.push(entry)', `\n${copying}`);
     const line = fs.readFileSync(at('log.ts'), 'utf8').split('\n').indexOf(`${copying};`) + 1;
     place = `mine/log.ts:${line}`;
