@@ -10,7 +10,7 @@ export interface JsonSlip {
   /** The number of characters before the slip. */
   readonly offset: number;
   readonly rule: string;
-  /** Set if the text ends too early, or goes on after its value. `rule` then speaks of an answer. */
+  /** Set if the text ends too early, or goes on after its value. The rule is then for answers. */
   readonly isAtEnd?: true;
 }
 
