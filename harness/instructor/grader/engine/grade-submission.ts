@@ -19,6 +19,7 @@ import type {Lab} from '../../../scenario/labs';
 import {removeFolder} from '../../../system/remove-folder.js';
 import {findPastedCode} from '../../handout/pasted/find-pasted';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
+import {FailedStart} from '../sandbox/failed-start';
 import type {SandboxReport} from '../../points/grade';
 import type {SubmissionFound} from '../found';
 import {Refused, takeInto} from '../intake/submission';
@@ -98,6 +99,8 @@ export async function findIn(
     await grading.run();
     return grading.found();
   } catch (error) {
+    // A broken sandbox, or a lack of processes, says more than the start that failed from it.
+    if (error instanceof FailedStart) await sandbox.expectSound();
     if (!(error instanceof Refused)) throw error;
     const found = grading?.found() ?? nothingFound({kit: options.kit, sandbox: sandbox.report});
     return {...found, refused: error.message};
