@@ -64,6 +64,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['typeErrors.most', 0.1, 'both'],
     ['standIns', false, 'both'],
     ['safety.labAtMost', 0.1, 'both'],
+    ['stepPoints', [3], 'nobody'],
   ],
   'other columns': [
     ['columns.design.points', 6, 'Ada'],
