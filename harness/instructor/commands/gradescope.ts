@@ -8,6 +8,9 @@ import path from 'node:path';
 import {hasOpenSeeds, worthOf} from '../points/policy';
 import {COURSE_FILE} from '../points/policy-file';
 import {autograderZip} from '../reports/formats/gradescope/autograder-zip';
+import {nameExtras, narrowToLabs} from '../reports/formats/gradescope/settings';
+import type {AssignmentPolicy} from '../reports/formats/gradescope/settings';
+import {nameList} from '../people/name-list';
 import {describeInstallation, gradedLanguages} from '../grader/sandbox/language-trial';
 import {counted} from '../../world/text-layout';
 import {
@@ -25,6 +28,7 @@ export interface GradescopeOptions {
   readonly out: string;
   readonly lab?: readonly string[];
   readonly policy?: string;
+  readonly withExtras?: boolean;
   readonly minutes: string;
   readonly requireSandbox?: boolean;
 }
@@ -37,20 +41,18 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   const asked = labsAsked(options.lab);
   // Electives without points would only use up the container's time.
   const labs = asked.filter(lab => options.lab !== undefined || worthOf(policy, lab) > 0);
+  const numbers = labs.map(({number}) => number);
+  const keepsAll = options.lab === undefined || options.withExtras === true;
+  const own = keepsAll ? {policy, leftOut: []} : narrowToLabs(policy, numbers);
   const zip = autograderZip({
-    labs: labs.map(({number}) => number), seconds: minutes * 60,
-    requireSandbox: options.requireSandbox === true, policy,
+    labs: numbers, seconds: minutes * 60,
+    requireSandbox: options.requireSandbox === true, policy: own.policy,
   });
-  const file = path.resolve(options.out);
-  try {
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, zip);
-  } catch (error) {
-    throw new WrongUse(`cannot write "${options.out}": ${(error as Error).message}`);
-  }
+  writeZip(options.out, zip);
   const points = labs.reduce((sum, lab) => sum + worthOf(policy, lab), 0);
   print(`Wrote ${options.out} (${(zip.length / 1e6).toFixed(1)} MB): it grades ` +
     `${counted(labs.length, 'lab')}, ${points} points, within ${minutes} minutes.`);
+  for (const note of notesOnOtherPoints(own)) print(note);
   print('It holds the reference and the hidden tests: upload it to Gradescope, give it to nobody.');
   print(`On Gradescope: Configure Autograder, base image Ubuntu 22.04, time limit ${minutes} ` +
     'minutes. The default container is enough; a larger one is faster.');
@@ -70,6 +72,30 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   for (const note of notesOnWorth(options.lab, policy)) print(note);
   if (hasOpenSeeds(policy)) print(OPEN_SEEDS);
   await leave(0);
+}
+
+function writeZip(named: string, zip: Buffer): void {
+  const file = path.resolve(named);
+  try {
+    fs.mkdirSync(path.dirname(file), {recursive: true});
+    fs.writeFileSync(file, zip);
+  } catch (error) {
+    throw new WrongUse(`cannot write "${named}": ${(error as Error).message}`);
+  }
+}
+
+export function notesOnOtherPoints({policy, leftOut}: AssignmentPolicy): readonly string[] {
+  const notes: string[] = [];
+  const included = nameExtras(policy);
+  if (included.length > 0) notes.push(`It also has ${included.join(', ')}.`);
+  if (leftOut.length > 0) {
+    notes.push(`It leaves out ${leftOut.join(', ')}. To keep them, add --with-extras.`);
+  }
+  const overridden = Object.keys(policy.students).filter(name => policy.students[name]!.override);
+  if (overridden.length > 0) {
+    notes.push(`The policy's override sets the whole score of: ${nameList(overridden)}.`);
+  }
+  return notes;
 }
 
 function warnOfPrograms({requireSandbox}: {readonly requireSandbox?: boolean}): string {

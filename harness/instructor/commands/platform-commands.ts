@@ -31,6 +31,7 @@ export function addPlatformCommands(program: Command): void {
     .requiredOption('--out <file>', 'the zip to write')
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
+    .option('--with-extras', 'with --lab: also count the exam, the hunt and all columns')
     .option('--minutes <count>', 'the time limit set on Gradescope', '10')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .action(lazily(() =>

@@ -7,6 +7,7 @@ import {readGivenFile} from '../../../people/lists/given-file';
 import {readJson} from '../../../points/json-text';
 import type {Policy} from '../../../points/policy';
 import type {Tier} from '../../../grader/sandbox/confinement';
+import {counted} from '../../../../world/text-layout';
 
 export interface AutograderSettings {
   /** Numbers of the labs that this assignment grades. */
@@ -23,6 +24,31 @@ export interface AutograderSettings {
 
 /** What grading leaves of it: for starting up, and for run_autograder, which leaves the half. */
 export const RESERVE_SECONDS = 60;
+
+export interface AssignmentPolicy {
+  readonly policy: Policy;
+  /** The parts of the course that this assignment does not count, in words. */
+  readonly leftOut: readonly string[];
+}
+
+/** The build narrows the policy, and the grader does not, so older zips score as before. */
+export function narrowToLabs(whole: Policy, labs: readonly number[]): AssignmentPolicy {
+  const {quiz: _quiz, hunt: _hunt, columns = {}, ...rest} = whole;
+  const own = Object.entries(columns).filter(([, {lab}]) => labs.some(number => number === lab));
+  const policy = own.length === 0 ? rest : {...rest, columns: Object.fromEntries(own)};
+  const kept = nameExtras(policy);
+  return {policy, leftOut: nameExtras(whole).filter(name => !kept.includes(name))};
+}
+
+/** Names the parts that have points besides the labs: 'the exam (10 points)'. */
+export function nameExtras({quiz, hunt, columns = {}}: Policy): readonly string[] {
+  const parts = [
+    ['the exam', quiz] as const, ['the hunt', hunt] as const,
+    ...Object.entries(columns).map(([name, column]) => [`the column "${name}"`, column] as const),
+  ];
+  return parts.flatMap(([name, part]) =>
+    (part === undefined ? [] : `${name} (${counted(part.points, 'point')})`));
+}
 
 export function readSettings(file: string): AutograderSettings {
   return readJson(readGivenFile(file, 'json')) as AutograderSettings;

@@ -1,0 +1,31 @@
+/** An autograder for some labs has only their points, and its build says what is missing. */
+import {expect} from 'chai';
+import {notesOnOtherPoints} from '../../../../../harness/instructor/commands/gradescope';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {narrowToLabs} from '../../../../../harness/instructor/reports/formats/gradescope/settings';
+
+const COURSE = {
+  ...DEFAULT_POLICY,
+  quiz: {points: 10, file: 'exam/points.csv'},
+  hunt: {points: 4, file: 'hunt/points.csv'},
+  columns: {design: {points: 2, lab: 4}, style: {points: 1, lab: 5}, midterm: {points: 20}},
+};
+
+describe('the policy of one assignment on Gradescope', () => {
+  it('keeps only the columns of its own labs', () => {
+    expect(narrowToLabs(COURSE, [3, 4]).policy)
+      .to.deep.equal({...DEFAULT_POLICY, columns: {design: COURSE.columns.design}});
+  });
+
+  it('names what it has and what it leaves out', () => {
+    expect(notesOnOtherPoints(narrowToLabs(COURSE, [4]))).to.deep.equal([
+      'It also has the column "design" (2 points).',
+      'It leaves out the exam (10 points), the hunt (4 points), the column "style" (1 point), ' +
+        'the column "midterm" (20 points). To keep them, add --with-extras.',
+    ]);
+  });
+
+  it('says nothing if the course has only labs', () => {
+    expect(notesOnOtherPoints(narrowToLabs(DEFAULT_POLICY, [4]))).to.deep.equal([]);
+  });
+});
