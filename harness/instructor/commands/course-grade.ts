@@ -202,7 +202,7 @@ async function setUpCourse(
   }
   const lab = asked.map(({number}) => String(number));
   const submittedAt = at === undefined ? undefined : dueDateFrom(at, '--at', course.policy);
-  const {members, notes, teamNotes = []} = course.classList();
+  const {members, notes, exportNotes = [], teamNotes = []} = course.classList();
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes: ofZip} =
     await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
@@ -224,7 +224,7 @@ async function setUpCourse(
   };
   const ofDate = notesOnDateOrder([{cells: [{place: '--at', text: at ?? ''}]}], asked, run.policy);
   const warnings = [...ofZip, ...ofDate, ...setup.warnings];
-  const allNotes = [...notes, ...teamNotes, ...ofZip, ...ofDate, ...setup.notes];
+  const allNotes = [...notes, ...exportNotes, ...teamNotes, ...ofZip, ...ofDate, ...setup.notes];
   return {...setup, run, warnings, notes: allNotes};
 }
 

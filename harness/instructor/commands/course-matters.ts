@@ -73,6 +73,7 @@ function findHousekeeping(
     ...listingMatter(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
       findings.damaged.map(shown => ({shown})),
       ['finding cannot be read', 'findings cannot be read'], IN_TEXT),
+    ...joinedMatter(course.classList().exportNotes ?? [], 'students.csv', IN_TEXT),
     ...joinedMatter(notesOnSize(journalFile(course.resultsFolder)), 'the size of the journal',
       IN_TEXT),
   ];

@@ -148,9 +148,10 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   if (rubric !== undefined) recordCarriedRubric(paths.folder, rubric);
-  const count = readStudentsFile(paths.studentsFile).members.length;
+  const {members: {length: count}, exportNotes = []} = readStudentsFile(paths.studentsFile);
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
+  for (const note of exportNotes) print(note);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
   for (const note of notesOnCopiedPages(paths.folder)) print(note);
   if (rubric !== undefined) for (const line of describeCarriedRubric(rubric)) print(line);

@@ -43,8 +43,8 @@ export function readCarriedRubric(oldFolder: string): CarriedRubric {
   const all = listUsedItems(grades);
   const common = all.filter(item => isOnTwoSubmissions(item, grades.people));
   const needsList = common.length > 0 && fs.existsSync(studentsFile);
-  const listed = needsList ? readStudentsFile(studentsFile).members : [];
-  const mentions = new StudentMentions(handIns, listed);
+  const {members = [], staff = []} = needsList ? readStudentsFile(studentsFile) : {};
+  const mentions = new StudentMentions(handIns, [...members, ...staff]);
   const items = common
     .filter(({text}) => !mentions.occurIn(text))
     .map(({lab, text, points}) => ({lab, text, points}));

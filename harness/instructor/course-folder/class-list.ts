@@ -19,12 +19,20 @@ import {notesOnSharedAddresses} from '../people/contradictions';
 import {mayHaveSameName} from '../people/id-history';
 import {isAddress, PLACEHOLDER} from '../people/identity-keys';
 import type {Member} from '../journal/journal';
+import {
+  applyExportColumns, isStaffRow, readExportedSections, RecordedClass,
+} from './export-columns';
+import type {ExportLine} from './export-columns';
 import type {TeamSlip} from './teams-file';
 
 export interface ClassList {
   readonly members: readonly Member[];
+  /** The list has these too, but they are not in the class. */
+  readonly staff?: readonly Member[];
   /** Lines for the instructor about the list itself. */
   readonly notes: readonly string[];
+  /** These lines say how an export was read. They call for no correction. */
+  readonly exportNotes?: readonly string[];
   /** Lines for the instructor about the files of teams. */
   readonly teamNotes?: readonly string[];
   readonly teamSlips?: readonly TeamSlip[];
@@ -50,8 +58,8 @@ const ACCOUNT_TITLES = [
 /** Such a title may be that of the ids: 'Campus ID', 'personId', 'Kennnummer'. */
 const ID_LIKE_TITLE = /(?:[\s_-][iI][dD]|[a-z]I[dD]|[nN]um[bm]er)$/;
 
-/** @throws ListMistake */
-export function readStudentsFile(file: string): ClassList {
+/** @param journalFile is that of the list's course. @throws ListMistake */
+export function readStudentsFile(file: string, journalFile?: string): ClassList {
   const what = path.relative(process.cwd(), file);
   const table = readStudentTable(file);
   if (!table.header.some(isStudentTitle)) {
@@ -60,15 +68,34 @@ export function readStudentsFile(file: string): ClassList {
   }
   const {id: idColumn, canvasId, accounts: accountColumns} = namingColumns(table);
   table.refuseRoundedIds(what, [idColumn, canvasId, ...accountColumns]);
-  const members = new Map<string, Member & {readonly line: number}>();
+  const {members, staff, exportNotes} =
+    applyExportColumns(readLines(table, what), new RecordedClass(journalFile));
+  const students = members.flatMap(({student}) => student ?? []);
+  return {
+    members, staff, exportNotes,
+    notes: [
+      ...table.notes, ...notesOnUnknownIds(table, what), ...notesOnSharedAddresses(students),
+      ...describeSplitIds(table, idColumn, what).slice(0, 1),
+    ],
+    isFromCanvas: isFromCanvas(table), table,
+  };
+}
+
+/** Joins the rows of each person. @throws ListMistake */
+function readLines(table: Table, what: string): readonly ExportLine[] {
+  const lines = new Map<string, Member & {readonly line: number}>();
+  const studentKeys = new Set<string>();
   const firstById = new Map<string, {readonly student: Student; readonly line: number}>();
   const isCanvas = isFromCanvas(table);
-  studentsInTable(table).forEach(({student, accounts}, row) => {
+  const sections = readExportedSections(table);
+  studentsInTable(table).forEach(({student: listed, accounts}, row) => {
+    const section = sections[row];
+    const student = section ? {...listed, section} : listed;
     const {line} = table.rows[row]!;
     const name = student.id ?? student.email ?? accounts[0] ?? student.name;
     if (name === undefined || isCanvas && isCanvasOwn(student)) return;
     const key = student.canvasId ?? plainKey(name);
-    const known = members.get(key);
+    const known = lines.get(key);
     if (!firstById.has(name)) firstById.set(name, {student, line});
     // Canvas's own numbers keep two lines apart, even if their ids have become equal.
     const rivals = [known, isNumericId(name) ? firstById.get(name) : undefined];
@@ -78,20 +105,16 @@ export function readStudentsFile(file: string): ClassList {
       throw new ListMistake(
         `${what}:${line}: "${name}" is another student on line ${rival.line}${advice}`);
     }
-    members.set(key, {
+    lines.set(key, {
       line, name, student: withSections(known?.student, student), handedInNothing: true,
       ...accounts.length === 0 ? {} : {accounts},
     });
+    if (!isStaffRow(table, row)) studentKeys.add(key);
   });
-  const students = [...members.values()].flatMap(({student}) => student ?? []);
-  return {
-    members: [...members.values()].map(({line: _line, ...member}) => member),
-    notes: [
-      ...table.notes, ...notesOnUnknownIds(table, what), ...notesOnSharedAddresses(students),
-      ...describeSplitIds(table, idColumn, what).slice(0, 1),
-    ],
-    isFromCanvas: isCanvas, table,
-  };
+  return [...lines].map(([key, {line: _line, ...member}]) => ({
+    member, isStaff: !studentKeys.has(key),
+    hasExportedSection: sections.length > 0 && member.student?.section !== undefined,
+  }));
 }
 
 function notesOnUnknownIds(table: Table, what: string): readonly string[] {

@@ -60,7 +60,7 @@ export function withTeams(list: ClassList, ranges: readonly TeamRange[]): ClassL
   const teamSlips: TeamSlip[] = [];
   for (const {labs, file} of ranges) {
     const teamsFile = new TeamsFile(file);
-    const lines = teamsFile.readLines(list.members);
+    const lines = teamsFile.readLines(list.members, list.staff);
     for (const note of teamsFile.table.notes) notes.add(note);
     teamSlips.push(...teamsFile.findSlips(lines, labs));
     for (const line of lines) {

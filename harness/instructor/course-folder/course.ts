@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {realFolder} from '../../host/folders.js';
+import {journalFile} from '../journal/journal';
 import {readJson} from '../points/json-text';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy} from '../points/policy-file';
@@ -101,6 +102,7 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   return {
     ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,
     classList: computedOnce(() => withTeams(
-      readStudentsFile(paths.studentsFile), readTeamRanges(settings.teams ?? {}, paths.folder))),
+      readStudentsFile(paths.studentsFile, journalFile(paths.resultsFolder)),
+      readTeamRanges(settings.teams ?? {}, paths.folder))),
   };
 }

@@ -171,7 +171,8 @@ function forgetInSettings(file: string, student: SoughtStudent): boolean {
 
 /** Returns the files that it has changed. They may lie outside the course's folder. */
 function forgetInTeams(course: CourseFolder, student: SoughtStudent): readonly string[] {
-  const {members} = course.classList();
+  const {members: students, staff = []} = course.classList();
+  const members = [...students, ...staff];
   const others = members.filter(member => !student.is(member.student ?? {}, member.name));
   const renamed = withoutTellingTeams(others, name => isTellingName(name, student));
   return readTeamRanges(course.settings.teams ?? {}, course.folder).flatMap(({file, labs}) => {

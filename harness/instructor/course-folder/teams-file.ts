@@ -76,13 +76,15 @@ export class TeamsFile {
   }
 
   /** Returns the lines of the class's students. @throws ListMistake */
-  readLines(members: readonly Member[]): readonly TeamLine[] {
-    const resolver = new Resolver(members.map(member => [member, withLogins(member)]));
+  readLines(members: readonly Member[], staff: readonly Member[] = []): readonly TeamLine[] {
+    const resolver =
+      new Resolver([...members, ...staff].map(member => [member, withLogins(member)]));
     const teams = this.readTeamNames();
     const lines = this.readStudents().flatMap((student, row) => {
       const team = teams[row];
       const member = this.findMember(student, {resolver, row, team});
-      return member === undefined ? [] : {row, member, team, canvasId: student.canvasId};
+      if (member === undefined || staff.includes(member)) return [];
+      return {row, member, team, canvasId: student.canvasId};
     });
     this.refuseSecondTeams(lines);
     return lines;

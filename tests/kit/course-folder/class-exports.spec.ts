@@ -86,6 +86,31 @@ describe('a platform\'s export as the class list', () => {
     });
   }
 
+  const listed = (fact: 'id' | 'section'): readonly unknown[] =>
+    trial.open().classList().members.map(({student}) => student?.[fact]);
+
+  it('leaves out staff, unless another line has them as a student', () => {
+    listClass(['SID,Role', 'a,Student', 'b,TA', 'c,Instructor', 'd,Reader', 'e,', 'a,TA']);
+    expect(listed('id')).to.deep.equal(['a', 'e']);
+    expect(trial.open().classList().exportNotes?.join()).to.include('3 members of staff are left');
+  });
+
+  it('ignores staff in a file of teams', () => {
+    listClass(['SID,Role', 'a,Student', 'b,TA']);
+    trial.write('course/pairs.csv', 'id,team\na,Owls\nb,Staff\n');
+    trial.edit({teams: {1: 'pairs.csv'}});
+    expect(listed('id')).to.deep.equal(['a']);
+  });
+
+  it('takes the tutor groups from Sections, if no other column has them', () => {
+    listClass(['SID,Sections', 'a,A', 'b,"A, B"', 'c,"Tuesday, 10:00"', 'd,']);
+    expect(listed('section')).to.deep.equal(['A', 'A; B', 'Tuesday, 10:00', undefined]);
+    listClass(['OrgDefinedId,Sections,End-of-Line Indicator', '#a,A,#']);
+    expect(listed('section')).to.deep.equal(['A']);
+    listClass(['SID,Sections,Tutorial', 'a,Lecture,Monday', 'b,Lecture,']);
+    expect(listed('section')).to.deep.equal(['Monday', undefined]);
+  });
+
   it('says so if a column looks like the ids, and has an unknown title', () => {
     listClass(['Name,Campus ID,Phone number', 'Ann Roe,0041001,555']);
     expect(trial.open().classList().notes.join()).to.include('the column "Campus ID" is not used');

@@ -1,0 +1,131 @@
+/**
+ * Applies the columns `Role` and `Sections` of an exported class list.
+ *
+ * Kits up to 0.9.0 ignored both, so a course may have grades that rest on that.
+ * Promises: a listed person with a grade stays in the class. A student with graded work keeps a
+ * tutor group from another list, if that group has dates of its own.
+ * Read next: class-list.ts; people/sections.ts, which keeps the dates of graded labs.
+ */
+import fs from 'node:fs';
+import {countOf} from '../../report/markup';
+import {computedOnce} from '../../system/computed-once';
+import {namedStudents} from '../journal/acts';
+import {HandIns} from '../journal/hand-ins';
+import type {Member} from '../journal/journal';
+import {classListsIn} from '../journal/telling-runs';
+import {listedSections} from '../people/listed-sections';
+import {SECTIONS} from '../people/lists/roster';
+import type {Table} from '../people/lists/table';
+import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
+import type {Person} from '../people/register';
+import {wholeClassGrades} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
+import {isSameSection} from '../points/due-dates';
+
+/** Gradescope has the first three. Any other role, such as "Auditor", is a student's. */
+const STAFF_ROLES = ['Instructor', 'TA', 'Reader', 'Teacher', 'Teaching Assistant'].map(titleKey);
+
+export function isStaffRow(table: Table, row: number): boolean {
+  return STAFF_ROLES.includes(titleKey(table.cell(row, table.columnOf('Role'))));
+}
+
+/** Returns each row's tutor groups from `Sections`, or nothing if that column does not count. */
+export function readExportedSections(table: Table): readonly string[] {
+  const isExport = table.columnOf('SID', 'OrgDefinedId', 'End-of-Line Indicator') >= 0;
+  const other = table.columnOf(...ROSTER_TITLES.section);
+  if (!isExport || table.rows.some((_, row) => table.cell(row, other) !== '')) return [];
+  const column = table.columnOf('Sections');
+  const cells = table.rows.map((_, row) => table.cell(row, column).normalize('NFC'));
+  const wholeCells = new Set(cells.filter(cell => cell !== ''));
+  return cells.map(cell => {
+    // A comma may be part of one name, as in "Tuesday, 10:00".
+    const parts = cell.split(/ *, */);
+    return parts.some(part => wholeCells.has(part)) ? parts.join(SECTIONS) : cell;
+  });
+}
+
+/** The people of a course's last recorded class list. The journal is read on the first question. */
+export class RecordedClass {
+  private readonly grades = computedOnce(() => readGrades(this.journalFile));
+
+  constructor(private readonly journalFile: string | undefined) {}
+
+  /** The 0 for a missing submission is no such grade. */
+  hasGrade(member: Member): boolean {
+    const person = this.find(member);
+    if (person === undefined) return false;
+    const {grades, rowOf, acts, people} = this.grades()!;
+    const grade = grades.find(one => rowOf(one)?.people.includes(person));
+    if (grade === undefined) return false;
+    if (rowOf(grade)!.handIns.length > 0 || grade.total > 0) return true;
+    return acts.flatMap(namedStudents).some(who => people.find(who).includes(person));
+  }
+
+  /** True if the dates of the student's graded work may come from a group in another list. */
+  hasOtherTutorGroup(member: Member): boolean {
+    const person = this.find(member);
+    if (person === undefined) return false;
+    const {people, run: {policy}} = this.grades()!;
+    const isDated = Object.keys(policy.sections ?? {}).some(name =>
+      listedSections(person.student).some(section => isSameSection(section, name)));
+    if (!isDated || !this.hasGrade(member)) return false;
+    const list = classListsIn(people.runs).at(-1)!;
+    return !list.members.some(listed =>
+      listed.student?.section !== undefined && people.behind(listed, list).includes(person));
+  }
+
+  private find({name, student}: Member): Person | undefined {
+    const people = this.grades()?.people;
+    const named = people?.find({submission: name, ...student === undefined ? {} : {student}});
+    return named?.find(person => people?.listed.has(person));
+  }
+}
+
+function readGrades(journalFile: string | undefined): ClassGrades | undefined {
+  if (journalFile === undefined || !fs.existsSync(journalFile)) return undefined;
+  const handIns = new HandIns();
+  handIns.read(journalFile);
+  handIns.dropSamples();
+  return handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
+}
+
+export interface ExportLine {
+  readonly member: Member;
+  readonly isStaff: boolean;
+  readonly hasExportedSection: boolean;
+}
+
+interface ExportedClass {
+  readonly members: readonly Member[];
+  readonly staff: readonly Member[];
+  readonly exportNotes: readonly string[];
+}
+
+/** The notes name nobody, because a report may outlast a forgotten student. */
+export function applyExportColumns(
+  lines: readonly ExportLine[], recorded: RecordedClass,
+): ExportedClass {
+  const kept = lines.filter(({member, isStaff}) => !isStaff || recorded.hasGrade(member));
+  const regrouped = new Set(kept.filter(({member, hasExportedSection}) =>
+    hasExportedSection && recorded.hasOtherTutorGroup(member)));
+  const note = (count: number, words: readonly [string, string], rest: string): string[] =>
+    (count === 0 ? [] : [`students.csv: ${countOf(count, ...words)} ${rest}`]);
+  return {
+    members: kept.map(line => (regrouped.has(line) ? withoutSection(line.member) : line.member)),
+    staff: lines.filter(line => !kept.includes(line)).map(({member}) => member),
+    exportNotes: [
+      ...note(lines.length - kept.length, ['member of staff is', 'members of staff are'],
+        'left out. To grade one, change their "Role" to Student'),
+      ...note(kept.filter(({isStaff}) => isStaff).length,
+        ['member of staff has a grade, and stays', 'members of staff have grades, and stay'],
+        'in the class. To remove one, delete their line'),
+      ...note(regrouped.size, ['student keeps', 'students keep'], 'the tutor group of an ' +
+        'earlier list. To use the column "Sections" for everybody, call it "section"'),
+    ],
+  };
+}
+
+function withoutSection(member: Member): Member {
+  const {section: _section, ...student} = member.student!;
+  return {...member, student};
+}
