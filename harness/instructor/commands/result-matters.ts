@@ -24,6 +24,7 @@ import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
 import {isAboutEmptyList, notesOnExtras} from './extra-notes';
 import {findGuessMatters} from './guess-matters';
 import {findMoodleMatters} from './moodle-matters';
+import {findPunctualScores} from './punctual-scores';
 
 export function findCommonMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
   return [
@@ -38,6 +39,7 @@ export function findResultMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findLateByFiles(grades),
     ...findCanvasExtensions(grades),
+    ...findPunctualScores(grades),
     ...findNamesakes(grades),
     ...findExtraMatters(grades),
     ...findGuessMatters(grades),

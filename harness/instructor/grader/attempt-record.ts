@@ -46,6 +46,7 @@ export function statedOf(submission: Submission): Stated {
     ...definedFields({isMarkedLate: submission.isMarkedLate, platformName}),
     ...students.length === 0 ? {} : {students},
     ...definedFields({submittedAt, submittedAtByLab, isTimeByRoster, attemptAt}),
+    ...definedFields({platformScores: submission.platformScores}),
   };
 }
 

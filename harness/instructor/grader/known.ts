@@ -104,7 +104,7 @@ function isNewRecord(handIns: readonly HandIn[], {record}: Stated): boolean {
 
 function isSame(one: Stated, other: Stated): boolean {
   const said = (stated: Stated): string => JSON.stringify([
-    stated.students ?? [], stated.submittedAt, stated.isTimeByRoster,
+    stated.students ?? [], stated.submittedAt, stated.isTimeByRoster, stated.platformScores,
     Object.entries(stated.submittedAtByLab ?? {}).sort(),
   ]);
   return said(one) === said(other) && one.isMarkedLate === other.isMarkedLate;

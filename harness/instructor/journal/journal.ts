@@ -14,7 +14,7 @@ import {lockFolder} from '../../system/folder-lock';
 import {syncFolder} from '../../system/sync-folder';
 import type {LabFiles, SubmissionFound} from '../grader/found';
 import type {Student} from '../points/grade';
-import type {PlatformName} from '../grader/intake/submission';
+import type {PlatformName, PlatformScores} from '../grader/intake/submission';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE} from '../points/policy-file';
 import {authorIn} from './acts';
@@ -89,6 +89,8 @@ export interface Member {
 export interface Stated {
   /** The platform's own verdict, where it gives one and no time. */
   readonly isMarkedLate?: boolean;
+  /** No points depend on these. */
+  readonly platformScores?: PlatformScores;
   readonly platformName?: PlatformName;
   readonly students?: readonly Student[];
   /** ISO 8601. */

@@ -48,6 +48,13 @@ export interface Attempt {
   readonly submittedAt?: string;
 }
 
+/** The scores that Gradescope's autograder gave to a student's submissions. */
+export interface PlatformScores {
+  readonly active?: number;
+  /** The oldest is first, and each has more points than the one before it. Times are ISO 8601. */
+  readonly earlier: readonly {readonly submittedAt: string; readonly score: number}[];
+}
+
 export interface Submission {
   /** From the folder's or the archive's name. */
   readonly name: string;
@@ -76,6 +83,7 @@ export interface Submission {
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
   /** The platform's own verdict, where it gives one and no time. */
   readonly isMarkedLate?: boolean;
+  readonly platformScores?: PlatformScores;
   /** Numbers of labs from which the roster excuses the student. */
   readonly excused?: readonly number[];
 }

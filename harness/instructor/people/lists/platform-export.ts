@@ -1,5 +1,5 @@
 /**
- * What Gradescope says of the submissions it exports: who handed in, and when.
+ * What Gradescope says of the submissions it exports: who handed in, when, and for what score.
  *
  * An export of a class has `submission_metadata.yml` beside the folders, outside of what students
  * handed in, so it is Gradescope's word.
@@ -9,13 +9,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {isRecord} from '../../../host/json';
+import {definedFields, isRecord} from '../../../host/json';
 import type {Student} from '../../points/grade';
-import type {Submission} from '../../grader/intake/submission';
+import type {PlatformScores, Submission} from '../../grader/intake/submission';
 import {oneLine} from '../../reports/formats/plain-text';
 import {studentFrom} from './roster';
 
-type About = Pick<Submission, 'student' | 'students' | 'submittedAt'>;
+type About = Pick<Submission, 'student' | 'students' | 'submittedAt' | 'platformScores'>;
 type Tell = (line: string) => void;
 
 const EXPORT = 'submission_metadata.yml';
@@ -107,8 +107,29 @@ function aboutOf(entry: unknown): About {
   const moment = momentOf(entry[':created_at']);
   return {
     ...student === undefined ? {} : {student}, ...students.length < 2 ? {} : {students},
-    ...moment === undefined ? {} : {submittedAt: moment},
+    ...definedFields({submittedAt: moment, platformScores: readScores(entry)}),
   };
+}
+
+/** Keeps only the scores that were the best so far, because any due date needs one of those. */
+function readScores(entry: Readonly<Record<string, unknown>>): PlatformScores | undefined {
+  const history = entry[':history'];
+  const scored = (Array.isArray(history) ? history : []).flatMap((attempt: unknown) => {
+    const submittedAt = momentOf(valueAt(attempt, [':created_at']));
+    const score = readScore(attempt);
+    return submittedAt === undefined || score === undefined ? [] : {submittedAt, score};
+  });
+  const earlier: typeof scored = [];
+  for (const attempt of scored.sort((a, b) => a.submittedAt.localeCompare(b.submittedAt))) {
+    if (attempt.score > (earlier.at(-1)?.score ?? 0)) earlier.push(attempt);
+  }
+  return earlier.length === 0 ? undefined : {...definedFields({active: readScore(entry)}), earlier};
+}
+
+function readScore(attempt: unknown): number | undefined {
+  const given = valueAt(attempt, [':score']) ?? valueAt(attempt, [':results', 'score']);
+  const score = Number.parseFloat(textOf(given) ?? '');
+  return Number.isFinite(score) ? score : undefined;
 }
 
 function studentIn(submitter: unknown): Student | undefined {

@@ -1,0 +1,76 @@
+/**
+ * Lists the late submissions that have replaced a better punctual one on Gradescope.
+ *
+ * An export has only the files of the active submission, so the kit cannot grade the other one.
+ * Promises: no points change, because student code may have written the scores of an export.
+ * Read next: people/lists/platform-export.ts, which reads the scores.
+ */
+import type {HandIn} from '../journal/hand-ins';
+import {hoursLate} from '../points/calendar';
+import type {ClassGrades} from '../points/class-grades';
+import {adviseConfirming} from '../points/confirmations';
+import {deadlineFor} from '../points/due-day';
+import {roundPoints} from '../points/grade';
+import type {Grade} from '../points/grade';
+import {courseMoment, labClock} from '../points/lateness';
+import type {Policy} from '../points/policy';
+import type {Matter} from '../reports/formats/report-maker';
+import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
+
+export function findPunctualScores(grades: ClassGrades): readonly Matter[] {
+  const items = grades.grades.flatMap(grade => {
+    const handIns = grades.rowOf(grade)?.handIns ?? [];
+    const exported = handIns.filter(({stated}) => stated.platformScores !== undefined);
+    const newestByLabs = new Map(exported.map(handIn => [handIn.asked.join(), handIn]));
+    return [...newestByLabs.values()].flatMap(handIn => compareWithPunctual(handIn, grade, grades));
+  });
+  const what = 'These submissions are late, and Gradescope has a punctual one with more points ' +
+    '(activate that one there, export again, and grade the new export' +
+    `${adviseConfirming('if the late one should count,', grades)})`;
+  return listingMatter(what, items,
+    ['late submission hides a better one', 'late submissions hide better ones'], IN_TEXT);
+}
+
+function compareWithPunctual(
+  handIn: HandIn, grade: Grade, grades: ClassGrades,
+): readonly MatterItem[] {
+  const {policy} = grades.run;
+  const {submittedAt = '', platformScores} = handIn.stated;
+  const labs = grade.labs.map(({lab}) => lab)
+    .filter(lab => handIn.asked.includes(lab) && isLate(submittedAt, lab, {grade, policy}));
+  const best = platformScores!.earlier.findLast(earlier =>
+    labs.some(lab => !isLate(earlier.submittedAt, lab, {grade, policy})));
+  if (best === undefined) return [];
+  const isGraded = grades.rowOf(grade)!.handIns.some(({asked, stated}) =>
+    stated.submittedAt === best.submittedAt && labs.every(lab => asked.includes(lab)));
+  const points = pointsToCompare(handIn, grade, best.score);
+  if (isGraded || roundPoints(best.score) <= points) return [];
+  const {submission} = grade;
+  const moment = courseMoment(best.submittedAt, labClock(grade, labs[0]!));
+  const shown = `${submission} (${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, ` +
+    `${roundPoints(best.score)} points on ${moment}, now ${points})`;
+  const doubt = {kind: 'better on time', facts: [best.submittedAt, submittedAt]};
+  return unlessConfirmed({shown, submission, labs}, doubt, grades);
+}
+
+function isLate(
+  submittedAt: string, lab: number, {grade, policy}: {grade: Grade; policy: Policy},
+): boolean {
+  const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
+  return dueAt !== undefined && hoursLate(submittedAt, deadlineFor(dueAt, policy)) > 0;
+}
+
+/**
+ * Returns the kit's points, because the autograder may have taken off less for lateness. A score
+ * above the labs' worth includes more, such as an exam, so only Gradescope's own compares with it.
+ */
+function pointsToCompare({asked, stated}: HandIn, grade: Grade, punctualScore: number): number {
+  const sum = (values: readonly number[]): number => roundPoints(values.reduce((a, b) => a + b, 0));
+  const labs = grade.labs.filter(({lab}) => asked.includes(lab));
+  const {active} = stated.platformScores!;
+  const worth = sum(labs.map(({pointsMost}) => pointsMost));
+  if (active !== undefined && Math.max(active, punctualScore) > worth) return roundPoints(active);
+  const penalties = grade.late.filter(({lab}) => asked.includes(lab)).map(({points}) => -points);
+  return sum([...labs.map(({points}) => points), ...penalties]);
+}

@@ -1,0 +1,104 @@
+/** A course reads Gradescope's roster and the history in its export without losing a grade. */
+import {expect} from 'chai';
+import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {listDoubts, matterTexts} from '../../../harness/instructor/reports/matters';
+import {dueOn, printedBy, TrialCourse} from './trial-course';
+
+type Try = readonly [day: number, score: number];
+
+const onDay = (day: number): string =>
+  `2020-11-${String(10 + day).padStart(2, '0')} 10:00:00.000000000 Z`;
+
+describe('a course on Gradescope', () => {
+  let trial: TrialCourse;
+  const listClass = (titles: string, ann: string, bob: string): string =>
+    trial.write('course/students.csv', [
+      `Name,SID,Email,${titles}`, `Ann Roe,s1,ann@uni.example,${ann}`,
+      `Bob Poe,s2,bob@uni.example,${bob}`,
+    ].join('\n'));
+  beforeEach(() => {
+    trial = new TrialCourse({gradebook: {}});
+    listClass('Unused', '', '');
+  });
+  afterEach(() => trial.remove());
+
+  const totals = (): readonly unknown[] =>
+    currentGrades(trial.open()).grades.map(({student, total}) => [student?.id, total]);
+  const matters = () => courseMatters(trial.open(), currentGrades(trial.open()));
+  const doubts = (): string => matterTexts(listDoubts(matters())).join('\n');
+
+  /** The first try is the active one, and its code earns `points` before any penalty. */
+  function gradeAnn(points: number, tries: readonly Try[], more = {}): Promise<string> {
+    const [active, ...history] = tries.map(([day, score]) =>
+      ({':created_at': onDay(day), ':score': score}));
+    const [folder, name] = [`export-${points}`, `submission_${points}`];
+    const submitters = [{':name': 'Ann Roe', ':sid': 's1', ':email': 'ann@uni.example'}];
+    trial.handIn(`${folder}/${name}`, points);
+    trial.write(`${folder}/submission_metadata.yml`,
+      JSON.stringify({[name]: {...active, ':submitters': submitters, ':history': history}}));
+    return trial.grade(1, folder, more);
+  }
+
+  it('lists a late submission with a better punctual one, until that one is graded', async () => {
+    const printed = await gradeAnn(9, [[2, 7], [0, 5], [-1, 8], [1, 9]]);
+    expect(printed).to.include('a punctual one');
+    await trial.regrade();
+    expect(doubts()).to.match(/\(lab 1, 8 points on 9 November 2020, 11:00 \S+, now 7\) \[\w{6}]/);
+    await gradeAnn(8, [[-1, 8], [2, 7]]);
+    expect(doubts()).not.to.include('a punctual one');
+    expect(totals()).to.deep.include(['s1', 8]);
+  });
+
+  it('lists it although the autograder took nothing off, until it is confirmed', async () => {
+    await gradeAnn(9, [[2, 9], [0, 8]]);
+    const [, code = ''] = /now 7\) \[(\w{6})]/.exec(doubts()) ?? [];
+    await printedBy(() => confirmItems(trial.open(), [code]));
+    expect(doubts()).not.to.include('a punctual one');
+  });
+
+  const HARMLESS: Readonly<Record<string, readonly Try[]>> = {
+    'the punctual score is no higher': [[2, 7], [0, 7]],
+    'the better one is late too': [[2, 7], [1, 8]],
+    'the active one is punctual': [[0, 9], [-1, 10]],
+    'an exam is in both scores': [[2, 16], [0, 14]],
+  };
+  for (const [name, tries] of Object.entries(HARMLESS)) {
+    it(`lists nothing if ${name}`, async () => {
+      await gradeAnn(9, tries);
+      expect(doubts()).not.to.include('a punctual one');
+    });
+  }
+
+  it('leaves staff out with a harmless note, except one who has a grade', async () => {
+    await gradeAnn(8, [[0, 8]]);
+    listClass('Role', 'TA', 'Instructor');
+    await trial.regrade();
+    expect(totals()).to.deep.equal([['s1', 8]]);
+    expect(matterTexts(matters()).join()).to.include('1 member of staff is left out')
+      .and.include('1 member of staff has a grade');
+    expect(doubts()).not.to.include('students.csv');
+  });
+
+  it('makes no graded lab late by the column Sections', async () => {
+    trial.edit({sections: {Early: {labs: {1: {due: '2020-11-07 12:00'}}}}});
+    await gradeAnn(8, [[0, 8]]);
+    listClass('Sections', 'Early', 'Early');
+    trial.corrections[2] = 1;
+    await trial.regrade();
+    await gradeAnn(8, [[0, 8]]);
+    expect(totals()).to.deep.include(['s1', 8]);
+  });
+
+  it('keeps the tutor group that another list gave after the grading', async () => {
+    trial.edit({sections: {Later: {labs: {1: {due: dueOn(3)}}}}});
+    await gradeAnn(8, [[2, 8]]);
+    listClass('section', 'Later', 'Later');
+    await trial.regrade();
+    listClass('Unused', '', '');
+    await trial.regrade();
+    listClass('Sections', 'Lecture', 'Lecture');
+    expect(totals()).to.deep.include(['s1', 8]);
+  });
+});
