@@ -14,7 +14,9 @@ import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-i
 import {withoutConfirmations} from '../points/confirmations';
 import {gradedExtras} from '../points/extras';
 import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {Capped, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import type {
+  Capped, Grade, LabGrade, Lateness, ScenarioGrade, StaffComment,
+} from '../points/grade';
 import type {Attempt, LabAccount} from '../points/lab-account';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
@@ -46,13 +48,7 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   const whole = revealed(grade, seen);
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
   const labs = whole.labs.map(lab => scoreSeenTests(lab, seen));
-  const late = whole.late.map(one => {
-    const seenPoints = labs.find(lab => lab.lab === one.lab)?.points ?? 0;
-    // A share of all earned points would give away those of the unseen tests.
-    const max = one.penalty?.of === 'earned'
-      ? roundPoints(one.penalty.share * seenPoints) : seenPoints;
-    return {...one, points: Math.min(one.points, max)};
-  });
+  const late = whole.late.map(one => scoreSeenLateness(one, whole, seen));
   const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sumOf(parts, 'points'));
   const unseen = sumOf(whole.labs, 'pointsMost') - sumOf(labs, 'pointsMost');
@@ -62,6 +58,22 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
     ...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen),
     total: whole.override?.points ?? Math.max(0, roundPoints(points - lost)),
   };
+}
+
+/** Takes a penalty from the seen tests alone, because its size could give away the others. */
+export function scoreSeenLateness(
+  late: Lateness, {labs}: Grade, seen: ReadonlySet<Visibility>,
+): Lateness {
+  const lab = labs.find(graded => graded.lab === late.lab);
+  if (lab === undefined) return {...late, points: 0};
+  const {points} = scoreSeenTests(lab, seen);
+  if (points === lab.points) return late;
+  if (late.penalty !== undefined) {
+    const base = late.penalty.of === 'earned' ? points : lab.pointsMost;
+    return {...late, points: Math.min(points, roundPoints(late.penalty.share * base))};
+  }
+  const takesAll = late.points > 0 && late.points === lab.points;
+  return {...late, points: takesAll ? points : Math.min(late.points, points)};
 }
 
 /** Grades that students may see at all: the instructor holds back the others. */

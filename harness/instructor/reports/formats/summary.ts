@@ -12,6 +12,7 @@ import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {noticesOnBrokenLabs} from '../broken-earlier';
+import {AT_ONCE, scoreSeenLateness, scoreSeenTests} from '../feedback';
 import {refusalSentences} from '../lab-states';
 import {
   CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, describeSharedPart,
@@ -44,8 +45,8 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
       'shown yet.'],
     ...brokenLabLines(grade),
     ...whereToBegin(grade),
-    ...override === undefined ? penalties(grade) : [],
-    ...showsTotal ? remarks(grade) : [],
+    ...override === undefined ? penalties(grade, {showsTotal}) : [],
+    ...remarks(showsTotal ? grade : withoutUnseenFigures(grade)),
     ...commentLines(grade),
     ...typeErrorLines(grade),
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
@@ -64,7 +65,8 @@ export function summarizeSharedPart(shared: SharedPart): string {
   ];
   return [
     describeSharedPart(shared), '', ...pointsTable(shared), ...brokenLabLines(shared),
-    ...whereToBegin(shared), ...penalties(shared), ...notes.flatMap(note => ['', paragraph(note)]),
+    ...whereToBegin(shared), ...penalties(shared, {showsTotal: true}),
+    ...notes.flatMap(note => ['', paragraph(note)]),
     ...commentLines(shared), ...typeErrorLines(shared),
   ].join('\n');
 }
@@ -72,9 +74,10 @@ export function summarizeSharedPart(shared: SharedPart): string {
 function withOverride(
   {override}: Grade, showsTotal: boolean, lines: readonly string[],
 ): string {
-  if (override === undefined || !showsTotal) return lines.join('\n');
+  if (override === undefined) return lines.join('\n');
   const {points, why} = override;
-  return [`Your instructor has set ${points} points: ${oneLine(why)}`, '', ...lines].join('\n');
+  const amount = showsTotal ? points : 'your';
+  return [`Your instructor has set ${amount} points: ${oneLine(why)}`, '', ...lines].join('\n');
 }
 
 function pointsByLab(grade: Grade): readonly string[] {
@@ -133,9 +136,20 @@ export function typePenaltyLines({typePenalty, typeErrors}: Grade): readonly str
   return [`${counted(typeErrors.length, 'type error')}: ${counted(typePenalty, 'point')} off`];
 }
 
-function penalties(grade: Grade): readonly string[] {
-  const lines = [...grade.late.map(lateLine), ...typePenaltyLines(grade)];
+function penalties(grade: Grade, {showsTotal}: SummaryOptions): readonly string[] {
+  const lateLines =
+    grade.late.map(late => (showsTotal ? lateLine(late) : lateLineSoFar(late, grade)));
+  if (!showsTotal && lateLines.length > 0) {
+    lateLines.push('The tests that are not shown yet may change what lateness costs.');
+  }
+  const lines = [...lateLines, ...typePenaltyLines(grade)];
   return lines.length === 0 ? [] : ['', ...lines];
+}
+
+/** The cap, step points and the free time that is left may all depend on unseen tests. */
+function withoutUnseenFigures({daysLeft: _days, hoursLeft: _hours, ...grade}: Grade): Grade {
+  const labs = grade.labs.map(({capped: _capped, stepGains: _gains, ...lab}) => lab);
+  return {...grade, labs};
 }
 
 function remarks(grade: Grade): readonly string[] {
@@ -162,6 +176,16 @@ function paragraph(text: string): string {
 export function lateLine(late: Lateness): string {
   return oneLine(`Lab ${late.lab}: ${daysInWords(late)}; ${counted(late.points, 'point')} off ` +
     `(${datesInWords(late)})`);
+}
+
+/** Words a lab's lateness as far as the tests that are shown at once decide it. */
+export function lateLineSoFar(late: Lateness, grade: Grade): string {
+  const lab = grade.labs.find(graded => graded.lab === late.lab);
+  if (lab === undefined) return lateLine(late);
+  const shown = scoreSeenTests(lab, AT_ONCE);
+  if (shown === lab || shown.points > 0) return lateLine(scoreSeenLateness(late, grade, AT_ONCE));
+  // A lab without points uses no free time, so the usual line would tell if an unseen test passed.
+  return oneLine(`Lab ${late.lab} is late (${datesInWords(late)})`);
 }
 
 function listed(heading: string, lines: readonly string[]): readonly string[] {

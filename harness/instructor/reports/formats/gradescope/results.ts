@@ -5,20 +5,22 @@
  * hundreds; partial credit shows within a group. Top-level `score` is what counts after penalties,
  * and the tests add up to what was earned before. There is no leaderboard.
  * Promises: says no total while Gradescope itself hides it, which it does as soon as one test is
- * hidden. Everything is plain text, and fits: failures are told shorter when there are many.
+ * hidden. No text or row depends on a test that is shown later than it is.
+ * Everything is plain text, and fits: failures are told shorter when there are many.
  * Takes: what a student may be told of each test (../../feedback.ts), not the whole grade.
  * Read next: ../summary.ts; autograder-zip.ts, which makes this run on Gradescope.
  */
+import {groupedBy} from '../../../../system/grouped-by';
 import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
 import {gradedExtras} from '../../../points/extras';
 import type {GradedExtra} from '../../../points/extras';
 import type {Grade} from '../../../points/grade';
 import {NOT_GRADED_YET} from '../../remarks';
-import {groupText, groupsOf} from '../groups';
+import {groupText} from '../groups';
 import type {ScenarioGroup} from '../groups';
 import {plainText, TEXT_MOST} from '../plain-text';
-import {summaryOf} from '../summary';
-import {listStepTests} from './step-tests';
+import {lateLine, lateLineSoFar, summaryOf} from '../summary';
+import {listVisibilities, splitIntoRows} from './lab-rows';
 
 /** As Gradescope documents it; what is left out here takes its default there. */
 export interface GradescopeResults {
@@ -55,6 +57,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
   const {times, kit, policy, digest, sandbox, unfinished, ownDueDates = []} = feedback;
   const extensions = ownDueDates.filter(({because}) => because === 'extension')
     .map(({lab, dueAt}) => `lab ${lab} until ${dueAt}`).join(', ');
+  const rows = feedback.labs.map(splitIntoRows);
   return {
     score: feedback.total,
     ...times === undefined ? {} : {execution_time: Math.round(times.wallSeconds * 100) / 100},
@@ -62,8 +65,9 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
     output_format: 'text', test_output_format: 'text', test_name_format: 'text',
     stdout_visibility: 'hidden',
     tests: [
-      ...testsThatFit(feedback.labs.flatMap(groupsOf)),
-      ...feedback.labs.flatMap(listStepTests),
+      ...testsThatFit(rows.flatMap(({groups}) => groups)),
+      ...rows.flatMap(({others}) => others),
+      ...listLatenessTests(feedback),
       ...gradedExtras(feedback).map(extraTest),
     ],
     extra_data: {
@@ -100,12 +104,36 @@ export function gradescopeHeld(): GradescopeResults {
   };
 }
 
+/** Each visibility has its own room, so hidden failures shorten no visible text. */
 function testsThatFit(groups: readonly ScenarioGroup[]): readonly GradescopeTest[] {
+  const stages = [...groupedBy(groups, ({scenarios}) => scenarios[0]!.visibility).values()];
+  const tests = new Map(stages.flatMap(stage => fitInto(ALL_MOST / stages.length, stage)));
+  return groups.map(group => tests.get(group)!);
+}
+
+function fitInto(
+  room: number, groups: readonly ScenarioGroup[],
+): readonly (readonly [ScenarioGroup, GradescopeTest])[] {
   for (let most = TEXT_MOST; ; most = Math.floor(most / 2)) {
-    const tests = groups.map(group => testOf(group, most));
-    const length = tests.reduce((sum, {output}) => sum + output.length, 0);
-    if (length <= ALL_MOST || most < 100) return tests;
+    const tests = groups.map(group => [group, testOf(group, most)] as const);
+    const length = tests.reduce((sum, [, {output}]) => sum + output.length, 0);
+    if (length <= room || most < 100) return tests;
   }
+}
+
+/** Corrects the summary's line on lateness, where a lab's later tests change it. */
+function listLatenessTests(grade: Grade): readonly GradescopeTest[] {
+  if (grade.override !== undefined) return [];
+  return grade.late.flatMap(late => {
+    const lab = grade.labs.find(graded => graded.lab === late.lab);
+    if (lab === undefined || lateLineSoFar(late, grade) === lateLine(late)) return [];
+    return {
+      name: `Lab ${late.lab} · lateness, with the later tests`, score: 0, max_score: 0,
+      status: late.points > 0 ? 'failed' : 'passed',
+      output: `${lateLine(late)}\nThis replaces the line on lateness at the top.`,
+      visibility: listVisibilities(lab).at(-1)!, tags: [`lab ${late.lab}`, 'lateness'],
+    };
+  });
 }
 
 /** No test, but Gradescope shows points only beside one. */
