@@ -6,6 +6,7 @@
  * Times come from the submission and not from a clock, so a regrade next month is no later.
  * Read next: ../../../commands/grade-one.ts.
  */
+import {readGivenFile} from '../../../people/lists/given-file';
 import type {Student} from '../../../points/grade';
 import {dueDatesIn} from '../../../points/policy';
 import type {Policy} from '../../../points/policy';
@@ -24,6 +25,8 @@ export interface SubmissionFacts {
   readonly dueAt?: string;
   /** Present if `dueAt` comes from an extension or from the student's section. */
   readonly ownDate?: {readonly assignmentDueAt: string | undefined};
+  /** The times of the earlier submissions that were graded, the oldest first. */
+  readonly earlierTimes?: readonly string[];
   /** What could not be made out, a line each. */
   readonly trouble: readonly string[];
 }
@@ -34,6 +37,16 @@ const NO_TIME = 'submission_metadata.json does not say when it was handed in';
 const ONLY_LATE_DATE = 'The extension on Gradescope moves only the late due date, so lateness ' +
   'still counts from the usual due date';
 
+/** A platform that says nothing of a submission is no reason not to grade it. */
+export function readMetadataFile(file: string | undefined): SubmissionFacts {
+  if (file === undefined) return {trouble: []};
+  try {
+    return readMetadata(readGivenFile(file, 'records').toString('utf8'));
+  } catch (error) {
+    return {trouble: [(error as Error).message]};
+  }
+}
+
 export function readMetadata(text: string): SubmissionFacts {
   let parsed: unknown;
   try {
@@ -42,7 +55,7 @@ export function readMetadata(text: string): SubmissionFacts {
     return {trouble: [`submission_metadata.json is not JSON: ${(error as Error).message}`]};
   }
   const metadata = loose(parsed);
-  const users = (Array.isArray(metadata['users']) ? metadata['users'] : []).map(loose);
+  const users = withoutSharedSids(looseList(metadata['users']));
   const createdAt = dateIn(metadata['created_at']);
   const submittedAt = createdAt === undefined ? undefined : new Date(createdAt).toISOString();
   const assignment = loose(metadata['assignment']);
@@ -50,6 +63,7 @@ export function readMetadata(text: string): SubmissionFacts {
   const assignmentDueAt = dateIn(assignment['due_date']);
   const hasOwnDate = !isSameMoment(dueAt, assignmentDueAt);
   const student = studentFrom(users);
+  const earlierTimes = listGradedTimes(looseList(metadata['previous_submissions']));
   const id = said(metadata['id']);
   const name = users.length === 1 && student.email !== undefined
     ? student.email : id === undefined ? undefined : `submission ${id}`;
@@ -58,6 +72,7 @@ export function readMetadata(text: string): SubmissionFacts {
     ...submittedAt === undefined ? {} : {submittedAt}, ...dueAt === undefined ? {} : {dueAt},
     ...users.length < 2 ? {} : {students: users.map(user => studentFrom([user]))},
     ...hasOwnDate ? {ownDate: {assignmentDueAt}} : {},
+    ...earlierTimes.length === 0 ? {} : {earlierTimes},
     trouble: [
       ...submittedAt === undefined ? [NO_TIME] : [],
       ...!hasOwnDate && hasOwnLateDate(assignment, users) ? [ONLY_LATE_DATE] : [],
@@ -113,15 +128,33 @@ function extendedDates(
   return datesByLab;
 }
 
-/** Of a group, all names; its number is the first one's. */
+function listGradedTimes(submissions: readonly Loose[]): readonly string[] {
+  return submissions.filter(submission => submission['autograder_error'] !== true)
+    .flatMap(submission => dateIn(submission['submission_time']) ?? [])
+    .sort((a, b) => Date.parse(a) - Date.parse(b));
+}
+
+/** A placeholder such as "n/a" would make two partners one student. */
+function withoutSharedSids(users: readonly Loose[]): readonly Loose[] {
+  const sids = users.map(user => said(user['sid']));
+  return users.map((user, position) => {
+    const isShared = sids.filter(sid => sid === sids[position]).length > 1;
+    return isShared ? {...user, sid: undefined} : user;
+  });
+}
+
+/**
+ * Of a group, all names; its id is the first one's. The course's id (`sid`) comes before
+ * Gradescope's own number, which then stays as another name.
+ */
 function studentFrom(users: readonly Loose[]): Student {
   const all = (key: string): readonly string[] =>
     users.map(user => said(user[key])).filter(value => value !== undefined);
-  const [id] = all('id');
+  const [id, ...logins] = ['sid', 'id'].flatMap(key => said(users[0]?.[key]) ?? []);
   const [names, emails] = [all('name').join(', '), all('email').join(', ')];
   return {
     ...id === undefined ? {} : {id}, ...names === '' ? {} : {name: names},
-    ...emails === '' ? {} : {email: emails},
+    ...emails === '' ? {} : {email: emails}, ...logins.length === 0 ? {} : {logins},
   };
 }
 
@@ -145,6 +178,10 @@ function isSameMoment(one = '', other = ''): boolean {
 
 function loose(value: unknown): Loose {
   return typeof value === 'object' && value !== null ? value as Loose : {};
+}
+
+function looseList(value: unknown): readonly Loose[] {
+  return Array.isArray(value) ? value.map(loose) : [];
 }
 
 function said(value: unknown): string | undefined {
