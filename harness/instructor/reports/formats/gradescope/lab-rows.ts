@@ -77,10 +77,7 @@ function listNewGroups(
   const scenarios = shown.scenarios.filter(test => test.visibility === visibility)
     .map(test => (test.verdict === 'passed' ? {...test, points: test.pointsMost} : test));
   const pointsMost = roundPoints(shown.pointsMost - (earlier?.pointsMost ?? 0));
-  const hasPassed = scenarios.every(({verdict}) => verdict === 'passed');
-  return groupsOf({
-    ...shown, scenarios, stepGains: [], pointsMost, points: hasPassed ? pointsMost : points,
-  });
+  return groupsOf({...shown, scenarios, stepGains: [], pointsMost, points});
 }
 
 /** A part's step points come with the last of its public tests, and are those before the cap. */
