@@ -9,12 +9,13 @@ import {definedFields} from '../../host/json';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {submissionAt} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
+import {dueDateAlone} from '../points/grade-alone';
 import type {Policy} from '../points/policy';
 import {PolicyNames} from '../points/policy-names';
 import {ONE_FORMATS} from '../reports/formats/formats';
 import type {OneFormat} from '../reports/formats/formats';
-import {readGivenFile} from '../people/lists/given-file';
-import {readMetadata, withDueDate} from '../reports/formats/gradescope/metadata';
+import {listDateNotices} from '../reports/formats/gradescope/date-notices';
+import {readMetadataFile, withDueDate} from '../reports/formats/gradescope/metadata';
 import type {SubmissionFacts} from '../reports/formats/gradescope/metadata';
 import {readSettings, RESERVE_SECONDS} from '../reports/formats/gradescope/settings';
 import type {AutograderSettings} from '../reports/formats/gradescope/settings';
@@ -61,7 +62,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const settings = settingsFrom(options.settings);
   const labs = options.lab === undefined && settings !== undefined
     ? allLabs().filter(({number}) => settings.labs.includes(number)) : labsAsked(options.lab);
-  const facts = factsFrom(options.metadata);
+  const facts = readMetadataFile(options.metadata);
   const asked = options.policy === undefined && settings !== undefined
     ? settings.policy : policyAsked(options.policy);
   const seconds = secondsFrom(options.seconds, settings);
@@ -75,9 +76,15 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const renamed = policyNames.rename(withOwnNames(asked, [submission]));
   const policy =
     withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
+  const dates = labs.flatMap(({number: lab}) => {
+    const dueAt = dueDateAlone(submission, lab, {policy});
+    return dueAt === undefined ? [] : [{lab, dueAt}];
+  });
+  const {forLog, forStudent} = listDateNotices(facts, dates, policy);
   const {requireSandbox = false, sandboxDeno = false} = settings ?? {};
   return {
-    format, outFile: path.resolve(options.out), labs, submission, policy,
+    format: {...format, write: grade => format.write(grade, forStudent)},
+    outFile: path.resolve(options.out), labs, submission, policy,
     sandbox: {
       ...settings?.sandboxAtMost === undefined ? {} : {atMost: settings.sandboxAtMost},
       ...sandboxAsked({requireSandbox, sandboxDeno, ...options}),
@@ -85,7 +92,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
     ...seconds === undefined ? {} : {seconds},
     notes: [
       ...notesOnWorth(options.lab, policy), ...notesOnFreeTime(policy), ...facts.trouble, ...notes,
-      ...notesOnTimes([submission], labs, policy),
+      ...notesOnTimes([submission], labs, policy), ...forLog,
     ],
   };
 }
@@ -126,16 +133,6 @@ export function settingsFrom(file: string | undefined): AutograderSettings | und
     return readSettings(file);
   } catch (error) {
     throw new WrongUse(`cannot read the settings in "${file}": ${(error as Error).message}`);
-  }
-}
-
-/** A platform that says nothing of a submission is no reason not to grade it. */
-function factsFrom(file: string | undefined): SubmissionFacts {
-  if (file === undefined) return {trouble: []};
-  try {
-    return readMetadata(readGivenFile(file, 'records').toString('utf8'));
-  } catch (error) {
-    return {trouble: [(error as Error).message]};
   }
 }
 

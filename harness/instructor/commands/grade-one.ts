@@ -11,12 +11,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Grade} from '../points/grade';
-import {dueDateAlone} from '../points/grade-alone';
 import type {OneReport} from '../reports/formats/formats';
-import {listDateNotices} from '../reports/formats/gradescope/date-notices';
-import {readMetadataFile} from '../reports/formats/gradescope/metadata';
-import type {GradescopeResults} from '../reports/formats/gradescope/results';
-import {jsonOf} from '../reports/formats/json-files';
 import {oneLine, withoutCommands} from '../reports/formats/plain-text';
 import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
@@ -41,7 +36,7 @@ import {leave} from '../../cli/leave';
 const TRIAL_SLOT = 1;
 
 export async function gradeOneCommand(named: string, options: GradeOneOptions): Promise<void> {
-  const setup = withDateNotices(setUpOne(named, options), options.metadata);
+  const setup = setUpOne(named, options);
   for (const note of setup.notes) print(note);
   // Left alone, Node would answer this one by opening its inspector to anybody on the machine.
   process.on('SIGUSR1', () => undefined);
@@ -67,24 +62,6 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     removeFolder(workFolder);
   }
   await leave(code);
-}
-
-/** Adds the notices on Gradescope's dates to the log, and to the top of results.json. */
-export function withDateNotices(setup: OneSetup, metadataFile: string | undefined): OneSetup {
-  const {format, submission, labs, policy} = setup;
-  const dates = labs.flatMap(({number: lab}) => {
-    const dueAt = dueDateAlone(submission, lab, setup);
-    return dueAt === undefined ? [] : [{lab, dueAt}];
-  });
-  const {forLog, forStudent} = listDateNotices(readMetadataFile(metadataFile), dates, policy);
-  const notes = [...setup.notes, ...forLog];
-  if (format.name !== 'gradescope' || forStudent.length === 0) return {...setup, notes};
-
-  const writeWithNotices = (grade: Grade): OneReport => {
-    const results = JSON.parse(format.write(grade).text) as GradescopeResults;
-    return {text: jsonOf({...results, output: [...forStudent, results.output].join('\n\n')})};
-  };
-  return {...setup, notes, format: {...format, write: writeWithNotices}};
 }
 
 class OutOfTime extends Error {}

@@ -38,7 +38,8 @@ export const FORMATS: readonly ReportMaker[] = [
 /** Of one submission, graded where its student handed it in. */
 export interface OneFormat {
   readonly name: string;
-  write(grade: Grade): OneReport;
+  /** @param notices are paragraphs about Gradescope's dates. Other formats leave them out. */
+  write(grade: Grade, notices?: readonly string[]): OneReport;
   /** What to say when there is no grade, since the grader failed. As valid as any. */
   writeFailure(why: string): OneReport;
 }
@@ -52,8 +53,8 @@ export interface OneReport {
 export const ONE_FORMATS: readonly OneFormat[] = [
   {
     name: 'gradescope',
-    write: grade => ({text: jsonOf(grade.held === undefined
-      ? gradescopeResults(revealed(grade)) : gradescopeHeld())}),
+    write: (grade, notices) => ({text: jsonOf(grade.held === undefined
+      ? gradescopeResults(revealed(grade), notices) : gradescopeHeld())}),
     writeFailure: why => ({text: jsonOf(gradescopeFailure(why))}),
   },
   {

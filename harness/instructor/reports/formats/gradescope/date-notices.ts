@@ -4,7 +4,7 @@
  * A late submission replaces a punctual one there, and Gradescope may show another due date than
  * the policy's.
  * Promises: pure. A notice follows from dates alone, so it gives away no hidden score.
- * Read next: metadata.ts; ../../../commands/grade-one.ts.
+ * Read next: metadata.ts; ../../../commands/grade-one-setup.ts.
  */
 import {groupedBy} from '../../../../system/grouped-by';
 import {hoursLate} from '../../../points/calendar';

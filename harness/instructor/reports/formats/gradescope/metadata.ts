@@ -4,7 +4,7 @@
  *
  * Promises: nothing in the file can fail a grading; what is missing or odd is left out, and said.
  * Times come from the submission and not from a clock, so a regrade next month is no later.
- * Read next: ../../../commands/grade-one.ts.
+ * Read next: ../../../commands/grade-one-setup.ts.
  */
 import {readGivenFile} from '../../../people/lists/given-file';
 import type {Student} from '../../../points/grade';

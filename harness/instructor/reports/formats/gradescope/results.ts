@@ -51,7 +51,10 @@ export interface GradescopeTest {
 /** A page of a thousand failures helps nobody, and slow pages help least. */
 const ALL_MOST = 600_000;
 
-export function gradescopeResults(feedback: Grade): GradescopeResults {
+/** @param notices are paragraphs that come before the summary. */
+export function gradescopeResults(
+  feedback: Grade, notices: readonly string[] = [],
+): GradescopeResults {
   const showsTotal = feedback.labs.every(lab =>
     lab.scenarios.every(({visibility}) => visibility === 'visible'));
   const {times, kit, policy, digest, sandbox, unfinished, ownDueDates = []} = feedback;
@@ -61,7 +64,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
   return {
     score: feedback.total,
     ...times === undefined ? {} : {execution_time: Math.round(times.wallSeconds * 100) / 100},
-    output: summaryOf(feedback, {showsTotal}),
+    output: [...notices, summaryOf(feedback, {showsTotal})].join('\n\n'),
     output_format: 'text', test_output_format: 'text', test_name_format: 'text',
     stdout_visibility: 'hidden',
     tests: [

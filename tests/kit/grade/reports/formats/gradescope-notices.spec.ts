@@ -2,7 +2,6 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {withDateNotices} from '../../../../../harness/instructor/commands/grade-one';
 import {setUpOne} from '../../../../../harness/instructor/commands/grade-one-setup';
 import {gradeAlone} from '../../../../../harness/instructor/points/grade-alone';
 import type {GradescopeResults}
@@ -43,7 +42,7 @@ describe('an autograder whose lab is due on 16 October', () => {
       ...rules,
     });
     const options = {format: 'gradescope', out: 'unused.json', lab: ['1'], policy, metadata};
-    const setup = withDateNotices(setUpOne(path.join(folder, 'submission'), options), metadata);
+    const setup = setUpOne(path.join(folder, 'submission'), options);
     const {found} = foundLine('', refused === undefined ? [foundLab(1, 10)] : []);
     const grade = {...gradeAlone(found, setup.submission, setup), ...refused && {refused}};
     const results = JSON.parse(setup.format.write(grade).text) as GradescopeResults;
