@@ -23,6 +23,7 @@ import {
 } from '../course-folder/take-over';
 import type {OldResults} from '../course-folder/take-over';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
+import {journalFile} from '../journal/journal';
 import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
 import {readGivenFile} from '../people/lists/given-file';
@@ -148,7 +149,9 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   if (rubric !== undefined) recordCarriedRubric(paths.folder, rubric);
-  const {members: {length: count}, exportNotes = []} = readStudentsFile(paths.studentsFile);
+  const {members, exportNotes = []} =
+    readStudentsFile(paths.studentsFile, journalFile(paths.resultsFolder));
+  const count = members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   for (const note of exportNotes) print(note);

@@ -17,6 +17,7 @@ import {listedSections} from '../people/listed-sections';
 import {SECTIONS} from '../people/lists/roster';
 import type {Table} from '../people/lists/table';
 import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
+import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
@@ -61,24 +62,46 @@ export class RecordedClass {
     return acts.flatMap(namedStudents).some(who => people.find(who).includes(person));
   }
 
-  /** True if the dates of the student's graded work may come from a group in another list. */
+  /** True if the student would lose a dated group that graded work has from another list. */
   hasOtherTutorGroup(member: Member): boolean {
     const person = this.find(member);
-    if (person === undefined) return false;
-    const {people, run: {policy}} = this.grades()!;
-    const isDated = Object.keys(policy.sections ?? {}).some(name =>
-      listedSections(person.student).some(section => isSameSection(section, name)));
-    if (!isDated || !this.hasGrade(member)) return false;
-    const list = classListsIn(people.runs).at(-1)!;
-    return !list.members.some(listed =>
-      listed.student?.section !== undefined && people.behind(listed, list).includes(person));
+    if (person === undefined || !this.hasGrade(member)) return false;
+    const {sections = {}} = this.grades()!.run.policy;
+    return Object.entries(sections).some(([name, {labs}]) =>
+      isInSection(person, name) && !isInSection(member, name) &&
+      !this.wasListedIn(name, person, Object.keys(labs).map(Number)));
   }
 
-  private find({name, student}: Member): Person | undefined {
-    const people = this.grades()?.people;
-    const named = people?.find({submission: name, ...student === undefined ? {} : {student}});
-    return named?.find(person => people?.listed.has(person));
+  /** True if the class list has the person in the group, and had when those labs were graded. */
+  private wasListedIn(section: string, person: Person, labs: readonly number[]): boolean {
+    const {people} = this.grades()!;
+    const lists = classListsIn(people.runs);
+    const listsThen = this.rowOf(person)!.handIns
+      .filter(({asked}) => asked.some(lab => labs.includes(lab)))
+      .map(handIn => lists.findLast(({at = ''}) => at <= (handIn.at ?? '')));
+    return [...listsThen, lists.at(-1)].every(list => list?.members.some(listed =>
+      isInSection(listed, section) && people.behind(listed, list).includes(person)));
   }
+
+  private rowOf(person: Person): Row | undefined {
+    const {grades, rowOf} = this.grades()!;
+    return grades.map(rowOf).find(row => row?.people.includes(person));
+  }
+
+  /** Results that a new course takes over have no class list yet, so anybody in them counts. */
+  private find({name, student, accounts = []}: Member): Person | undefined {
+    const people = this.grades()?.people;
+    if (people === undefined) return undefined;
+    const named = [
+      ...people.find({submission: name, ...student === undefined ? {} : {student}}),
+      ...accounts.flatMap(id => people.find({submission: id, student: {id}})),
+    ];
+    return named.find(person => people.listed.size === 0 || people.listed.has(person));
+  }
+}
+
+function isInSection({student}: Member | Person, name: string): boolean {
+  return listedSections(student).some(section => isSameSection(section, name));
 }
 
 function readGrades(journalFile: string | undefined): ClassGrades | undefined {

@@ -2,9 +2,11 @@
 import {expect} from 'chai';
 import {courseMatters} from '../../../harness/instructor/commands/course-matters';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {makeCourse} from '../../../harness/instructor/commands/course-new';
+import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {listDoubts, matterTexts} from '../../../harness/instructor/reports/matters';
-import {dueOn, printedBy, TrialCourse} from './trial-course';
+import {dueOn, gradeWithFake, printedBy, TrialCourse} from './trial-course';
 
 type Try = readonly [day: number, score: number];
 
@@ -91,14 +93,40 @@ describe('a course on Gradescope', () => {
     expect(totals()).to.deep.include(['s1', 8]);
   });
 
-  it('keeps the tutor group that another list gave after the grading', async () => {
+  for (const between of ['section', 'Unused']) {
+    it(`keeps a group given after the grading, with "${between}" in between`, async () => {
+      trial.edit({sections: {Later: {labs: {1: {due: dueOn(3)}}}}});
+      await gradeAnn(8, [[2, 8]]);
+      listClass('section', 'Later', 'Later');
+      await trial.regrade();
+      listClass(between, 'Later', 'Later');
+      await trial.regrade();
+      listClass('Sections', 'Lecture', 'Lecture');
+      expect(totals()).to.deep.include(['s1', 8]);
+    });
+  }
+
+  it('follows a student who changes her section', async () => {
     trial.edit({sections: {Later: {labs: {1: {due: dueOn(3)}}}}});
+    listClass('Sections', 'Later', 'Later');
     await gradeAnn(8, [[2, 8]]);
-    listClass('section', 'Later', 'Later');
-    await trial.regrade();
-    listClass('Unused', '', '');
-    await trial.regrade();
-    listClass('Sections', 'Lecture', 'Lecture');
+    listClass('Sections', 'Monday', 'Later');
+    expect(trial.open().classList().members[0]?.student?.section).to.equal('Monday');
     expect(totals()).to.deep.include(['s1', 8]);
+  });
+
+  it('keeps a graded member of staff under her new id', async () => {
+    await gradeAnn(8, [[0, 8]]);
+    trial.write('course/students.csv', 'Name,SID,former id,Role\nAnn Roe,t9,s1,TA\n');
+    expect(trial.open().classList().members).to.have.length(1);
+  });
+
+  it('keeps a graded member of staff in results that it takes over', async () => {
+    trial.handIn('class/ann', 8);
+    const roster = trial.write('roster.csv', 'file,id\nann,s1\n');
+    await gradeWithFake(setUp(trial.at('class'), {out: trial.at('results'), lab: ['1'], roster}));
+    const options = {from: trial.at('results'), students: listClass('Role', 'TA', 'TA')};
+    expect(await printedBy(() => makeCourse(trial.at('taken'), options)))
+      .to.include('with 1 student.').and.include('1 member of staff has a grade');
   });
 });
