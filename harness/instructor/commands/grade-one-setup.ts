@@ -77,7 +77,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const policy =
     withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
   const dates = labs.flatMap(({number: lab}) => {
-    const dueAt = dueDateAlone(submission, lab, {policy});
+    const dueAt = dueDateAlone(submission, lab, {labs, policy});
     return dueAt === undefined ? [] : [{lab, dueAt}];
   });
   const {forLog, forStudent} = listDateNotices(facts, dates, policy);
