@@ -198,6 +198,8 @@ export interface Lateness {
   readonly daysFree: number;
   /** What is taken off. */
   readonly points: number;
+  /** The full penalty by the day or hour. Present only if it takes all that the lab earned. */
+  readonly pointsOwed?: number;
   /** The most days that a lab may be late; only where it was later, and is worth nothing. */
   readonly daysMost?: number;
   /** Only a course that counts by the hour has these. They are exact, and the days are rounded. */

@@ -263,6 +263,7 @@ function lateness(
   const {of, most, unitsPerDay} = rule;
   const points = roundPoints(share * (of === 'earned' ? grade.points : grade.pointsMost));
   const namesShare = share > 0 && !isOverLimit && (of === 'earned' || rule.steps !== undefined);
+  const takesAll = share > 0 && share < 1 && !namesShare && points >= grade.points;
   return {
     ...facts, daysFree: Math.floor(covered / unitsPerDay),
     points: share === 1 ? grade.points : Math.min(grade.points, points),
@@ -270,5 +271,6 @@ function lateness(
     ...rule.unit === 'day' ? {}
       : {hours: {late: units, free: covered, ...isOverLimit ? {most} : {}}},
     ...namesShare ? {penalty: {share, of}} : {},
+    ...takesAll ? {pointsOwed: points} : {},
   };
 }

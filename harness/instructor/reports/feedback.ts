@@ -62,7 +62,7 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
 
 /** Takes a penalty from the seen tests alone, because its size could give away the others. */
 export function scoreSeenLateness(
-  late: Lateness, {labs}: Grade, seen: ReadonlySet<Visibility>,
+  {pointsOwed, ...late}: Lateness, {labs}: Grade, seen: ReadonlySet<Visibility>,
 ): Lateness {
   const lab = labs.find(graded => graded.lab === late.lab);
   if (lab === undefined) return {...late, points: 0};
@@ -72,6 +72,7 @@ export function scoreSeenLateness(
     const base = late.penalty.of === 'earned' ? points : lab.pointsMost;
     return {...late, points: Math.min(points, roundPoints(late.penalty.share * base))};
   }
+  if (pointsOwed !== undefined) return {...late, points: Math.min(points, pointsOwed)};
   const takesAll = late.points > 0 && late.points === lab.points;
   return {...late, points: takesAll ? points : Math.min(late.points, points)};
 }

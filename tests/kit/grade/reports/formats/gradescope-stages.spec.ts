@@ -29,7 +29,7 @@ const POLICY: Policy = {
 };
 const LATE_RULES: readonly Partial<Policy['late']>[] = [
   {penaltyPerDay: 0.1}, {penaltyPerDay: 0.1, daysFree: 1}, {penaltyPerDay: 0.1, of: 'earned'},
-  {steps: [{penalty: 0.75}]}, {daysMost: 1},
+  {steps: [{penalty: 0.75}]}, {daysMost: 1}, {penaltyPerDay: 0.3},
 ];
 
 /** The lab is two days late if there is a rule for that. */
@@ -74,6 +74,14 @@ describe('Gradescope results with tests that are shown after the due date', () =
         expect(showBeforeDate(resultsOf(gradeLab(inPublic, first, rule))))
           .to.deep.equal(showBeforeDate(resultsOf(gradeLab(inPublic, second, rule))));
       }), {seed: 1, numRuns: 100});
+  });
+
+  it('look alike if the penalty is more than a hidden test\'s cap leaves', () => {
+    for (const penaltyPerDay of [0.35, 0.375]) {
+      const [safe, capped] = [PASSED, UNSAFE].map(hidden =>
+        showBeforeDate(resultsOf(gradeLab([PASSED], [hidden], {penaltyPerDay}))));
+      expect(capped).to.deep.equal(safe);
+    }
   });
 
   it('give a passed test its points, and add up to the score with the stated penalty', () => {
