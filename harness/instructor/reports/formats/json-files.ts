@@ -29,7 +29,8 @@ export function resultJson(whole: Grade): string {
     }) => test),
     fixFirst: lab.fixFirst && {...lab.fixFirst, quote: undefined},
   }));
-  return jsonOf({...grade, labs});
+  const late = grade.late.map(({pointsOwed: _owed, ...lateness}) => lateness);
+  return jsonOf({...grade, labs, late});
 }
 
 const UNSEEN = /[\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069]/g;
