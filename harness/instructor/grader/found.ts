@@ -50,7 +50,7 @@ export interface BrokenLabFound {
   readonly lab: number;
   readonly part?: string;
   readonly files: readonly string[];
-  /** Those of `files` that were not handed in, unless it broke a rule. Older journals lack it. */
+  /** These files were not handed in. Absent if the lab broke a rule, and in older journals. */
   readonly missingFiles?: readonly string[];
   /** One test that it fails, a public one if possible. */
   readonly test: Pick<ScenarioGrade, 'name' | 'isHidden'>;

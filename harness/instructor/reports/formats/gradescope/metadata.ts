@@ -144,8 +144,8 @@ function withoutSharedSids(users: readonly Loose[]): readonly Loose[] {
 }
 
 /**
- * Of a group, all names; its id is the first one's. The course's id (`sid`) comes before
- * Gradescope's own number, which then stays as another name.
+ * A group gets all its members' names, and the first member's id. The course's id (`sid`) comes
+ * before Gradescope's own number, which then stays as another name.
  */
 function studentFrom(users: readonly Loose[]): Student {
   const all = (key: string): readonly string[] =>
