@@ -78,7 +78,12 @@ function describeSlip(text: string): string {
   const {offset, rule, isAtEnd} = findJsonSlip(text)!;
   const line = text.slice(0, offset).split('\n').length;
   const found = text.slice(offset).split('\n', 1)[0]!.trim().slice(0, SHOWN);
+  if (/\s/.test(text.charAt(offset)) && !/[ \t\r\n]/.test(text.charAt(offset))) {
+    return `line ${line}: replace the special space with a plain one (before ${found})`;
+  }
+  if (/^[“”„‘’]/.test(found)) return `line ${line}: use "straight double quotes" (at ${found})`;
   if (!isAtEnd) return `line ${line}: ${rule}${found === '' ? '' : ` (at ${found})`}`;
   if (found === '') return `line ${line}: the file ends before its JSON is complete`;
+  if (!/^\s*[[{]/.test(text)) return `line ${line}: put { and } around the whole text`;
   return `line ${line}: all brackets are closed already (at ${found})`;
 }

@@ -26,6 +26,9 @@ const MISTAKES: readonly (readonly [string, string])[] = [
   ['{}\n}', 'line 2: all brackets are closed already (at })'],
   ['{"a": [],\n "b": {"c": 3},\n}', 'line 2: no comma may follow the last item'],
   ['[1, ]', 'line 1: no comma may follow the last item'],
+  ['"labs": {}', 'line 1: put { and } around the whole text'],
+  ['{"a": “x”}', 'line 1: use "straight double quotes" (at “x”})'],
+  ['{"a":\u00a01}', 'line 1: replace the special space with a plain one (before 1})'],
   ['', 'line 1: the file ends before its JSON is complete'],
 ];
 
