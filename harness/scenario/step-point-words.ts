@@ -9,8 +9,9 @@ import type {StepGain} from './points';
 
 export function stepRuleInWords(labs: readonly number[]): string {
   return `In ${nameNumbers('lab', labs)}, each step with graded tests is worth an equal share of ` +
-    'the public tests\' points, which it begins to earn once over half of the step passes. If ' +
-    'your steps earn more than your passed public tests, the difference is added as step points.';
+    'the public tests\' points (a step with one test joins the next). A step begins to earn its ' +
+    'share above half of its tests\' points, and if your steps earn more than your passed public ' +
+    'tests, the difference is added as step points.';
 }
 
 /** 'Step points add 4.65 to lab 3, for steps 3, 4 and 5.' */
