@@ -7,6 +7,7 @@ import {print} from '../../cli/leave';
 import type {Grade, SandboxReport} from '../points/grade';
 import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {sandboxLines} from '../grader/sandbox-tier';
+import {troubleOf} from '../reports/remarks';
 import {tidy} from '../../report/look';
 import type {Look} from '../../report/look';
 import {progress} from '../../system/progress';
@@ -145,10 +146,4 @@ function knownIn({labs, times}: Grade): string {
   const known = Object.values(times?.known ?? {}).reduce((sum, count) => sum + count, 0);
   const all = labs.reduce((sum, {scenarios}) => sum + scenarios.length, 0);
   return known === 0 ? '' : `, ${known} of ${all} verdicts known from the same code`;
-}
-
-/** Why a submission has no grade of its own, if so. */
-export function troubleOf({refused, slips}: Grade): string | undefined {
-  if (refused !== undefined) return `refused: ${refused}`;
-  return slips.length > 0 ? `look at it: ${slips[0]}` : undefined;
 }

@@ -22,7 +22,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
 import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
-import {unsafeLabs} from '../reports/remarks';
+import {troubleOf, unsafeLabs} from '../reports/remarks';
 import {findGradebook, FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
 import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
@@ -34,7 +34,6 @@ import {findCommonMatters, findResultMatters, findUngraded} from './result-matte
 import {adviseWithoutCourse} from './upload-advice';
 import {findUploadFiles} from './upload-files';
 import {OPEN_SEEDS} from './grade-options';
-import {troubleOf} from './grade-progress';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';

@@ -12,7 +12,7 @@ import {roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {NEW_COURSE_CAP} from '../points/policy';
 import {alignColumns, wrap} from '../../world/text-layout';
-import {troubleOf} from './grade-progress';
+import {troubleOf} from '../reports/remarks';
 import type {ProgressWords} from './grade-progress';
 
 const WIDTH = 100;

@@ -23,6 +23,12 @@ import {listStepSentences} from './step-gains';
 /** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
 export const CLAIM_LENGTH_MAX = 1_100;
 
+/** Says why a submission has no grade of its own, if it has none. */
+export function troubleOf({refused, slips}: Grade): string | undefined {
+  if (refused !== undefined) return `refused: ${refused}`;
+  return slips.length > 0 ? `look at it: ${slips[0]}` : undefined;
+}
+
 /** Numbers of labs whose tests saw a rule broken that protects data. */
 export function unsafeLabs({labs}: Grade): readonly number[] {
   return labs.filter(({safetyBroken}) => safetyBroken !== undefined).map(({lab}) => lab);
