@@ -1,18 +1,20 @@
 /**
- * Decides which spec files a changed file can affect.
+ * Decides which spec files a changed file can affect, by the parts' declarations.
  *
- * A spec depends on all that it reaches through the files' links. It reaches the code of a command
- * only if it also types that command. A file whose users cannot be known affects every spec.
- * Read next: file-links.ts; declared-links.ts.
+ * A part's file affects the specs of that part, of the parts that need it, and of the makers'
+ * tools, which test the whole kit. A file that belongs to no part affects every spec, except for a
+ * page of the manual and a file of the kit's own tests.
+ * Read next: declared-links.ts; ../../parts/declaration.ts.
  */
-import {findOwner} from '../../parts/all-parts';
-import type {KitPath} from '../../parts/declaration';
-import {isKitFile, liesIn, readKitFile} from '../../parts/kit-files';
-import {isLong} from '../../runner/spec-choice';
-import {BROWSER_CODE, READERS, isLabPage} from './declared-links';
-import {FileLinks, isDeclaration, isSpec} from './file-links';
-import type {Action} from './file-links';
-import {KitTree, foldersAbove} from './kit-tree';
+import path from 'node:path';
+import {root} from '../../host/register.js';
+import {allParts, findOwner, neededParts} from '../../parts/all-parts';
+import type {KitPath, Part} from '../../parts/declaration';
+import {importedNames, listCandidateFiles} from '../../parts/imports';
+import {liesIn, listKitFiles} from '../../parts/kit-files';
+import {testedPart} from '../../runner/spec-choice';
+import {allLabs} from '../../scenario/labs';
+import {KIT_TESTS, isManualPage, isReadBy, placesOf} from './declared-links';
 
 export interface Effect {
   readonly specs: readonly KitPath[];
@@ -20,96 +22,71 @@ export interface Effect {
   readonly why: string;
 }
 
-interface Reach {
-  readonly used: ReadonlySet<KitPath>;
-  readonly scanned: ReadonlySet<KitPath>;
+export class AffectedSpecs {
+  private readonly importersByFile = indexImporters();
+
+  constructor(private readonly specs: readonly KitPath[]) {}
+
+  /** @param file may be gone. */
+  by(file: KitPath): Effect {
+    const users = this.withImporters(file);
+    const choose = (why: string, isChosen = (_spec: KitPath): boolean => false): Effect => ({
+      why,
+      specs: this.specs.filter(spec => users.has(spec) || isReadBy(file, spec) || isChosen(spec)),
+    });
+    const isOfKitTests = liesIn(file, KIT_TESTS);
+    if (isOfKitTests && /\.(spec|test)\.ts$/.test(file)) return choose('it is a spec');
+    if (isManualPage(file)) return choose('they check the manual');
+    if (/\/(part|lab)\.ts$/.test(file)) return choose('it declares a part or a lab', () => true);
+    const part = findPart(file);
+    if (part !== undefined) {
+      return choose(`it belongs to the part ${part.name}`, spec => mayTest(spec, part));
+    }
+    if (!isOfKitTests) return choose('it belongs to no single part', () => true);
+    if (this.specs.some(spec => users.has(spec))) return choose('they import it');
+    const folder = this.findFolderWithSpecs(file);
+    return choose(`no spec imports it, so all of ${folder}/ counts`, spec => liesIn(spec, folder));
+  }
+
+  private withImporters(file: KitPath): ReadonlySet<KitPath> {
+    const files = new Set([file]);
+    // Iterating over a set also visits the items that are added meanwhile.
+    for (const imported of files) {
+      for (const importer of this.importersByFile.get(imported) ?? []) files.add(importer);
+    }
+    return files;
+  }
+
+  private findFolderWithSpecs(place: KitPath): KitPath {
+    const folder = path.posix.dirname(place);
+    const isFound = folder === KIT_TESTS || this.specs.some(spec => liesIn(spec, folder));
+    return isFound ? folder : this.findFolderWithSpecs(folder);
+  }
 }
 
-/** Every spec runs under the first file, and the labs' specs also under the second. */
-export const RUNNERS = ['harness/host/register.js', 'harness/runner/test-run.ts'] as const;
-
-const SETTINGS = /^(package.*\.json|tsconfig(\.reference)?\.json|\.mocharc.*|\.git\w+)$/;
-const CORE_SOLUTION = /^(reference|skeleton)\/(tests\/)?[^/]+$/;
-
-export class AffectedSpecs {
-  private readonly tree: KitTree;
-  private readonly links: FileLinks;
-  private readonly reachBySpec = new Map<KitPath, Reach>();
-
-  /** @param changed may include files that are gone. */
-  constructor(private readonly specs: readonly KitPath[], changed: readonly KitPath[]) {
-    this.tree = new KitTree(changed);
-    this.links = new FileLinks(this.tree);
-  }
-
-  by(file: KitPath): Effect {
-    const reason = whyAllDependOn(file);
-    if (reason !== undefined) return {specs: this.specs, why: reason};
-    const users = this.usersOf([file]);
-    const readers = this.readersOf(file);
-    const join = (others: readonly KitPath[]): KitPath[] => [...new Set([...others, ...readers])];
-    const areReadersKnown = ['docs', BROWSER_CODE].some(place => liesIn(file, place)) ||
-      file.endsWith('.md') || isLabPage(file);
-    const isDeletedSpec = isSpec(file) && !isKitFile(file);
-    if (users.length > 0 || areReadersKnown || isDeletedSpec) {
-      return {specs: join(users), why: 'they run or read it'};
-    }
-    for (const folder of foldersAbove(file)) {
-      const near = this.usersOf(this.tree.list(folder));
-      if (near.length === 0) continue;
-      return {specs: join(near), why: `no test names it, so all of ${folder}/ counts`};
-    }
-    return {specs: this.specs, why: 'it is not known who uses it'};
-  }
-
-  private usersOf(files: readonly KitPath[]): readonly KitPath[] {
-    return this.specs.filter(spec => files.some(file => this.reachOf(spec).used.has(file)));
-  }
-
-  private readersOf(file: KitPath): readonly KitPath[] {
-    const folders = foldersAbove(file);
-    const declared = READERS.filter(({reads}) => reads(file))
-      .flatMap(({specs}) => specs.map(place => `tests/kit/${place}`));
-    return this.specs.filter(spec => declared.some(place => liesIn(spec, place)) ||
-      folders.some(folder => this.reachOf(spec).scanned.has(folder)));
-  }
-
-  private reachOf(spec: KitPath): Reach {
-    const reach = this.reachBySpec.get(spec) ?? this.followLinks(spec);
-    this.reachBySpec.set(spec, reach);
-    return reach;
-  }
-
-  private followLinks(spec: KitPath): Reach {
-    const used = new Set([spec, ...liesIn(spec, 'tests/kit') ? [RUNNERS[0]] : RUNNERS]);
-    const scanned = new Set<KitPath>();
-    // Tests copy these two commands from the kit's output.
-    const typed = new Set(['test', 'replay']);
-    const waiting = new Set<Action>();
-    // Iterating over a set also visits the items that are added meanwhile.
-    for (const file of used) {
-      const links = this.links.of(file);
-      for (const next of links.uses) used.add(next);
-      for (const folder of links.scans) scanned.add(folder);
-      for (const folder of links.mentions) if (!isLong(spec)) scanned.add(folder);
-      if (links.typedWords.length + links.actions.length === 0) continue;
-      for (const word of links.typedWords) typed.add(word);
-      for (const action of links.actions) waiting.add(action);
-      for (const action of waiting) {
-        if (!action.commands.some(word => typed.has(word))) continue;
-        waiting.delete(action);
-        for (const next of action.files) used.add(next);
+/** Indexes the kit's own tests by each file that an import may mean, so a deleted one is found. */
+function indexImporters(): ReadonlyMap<KitPath, readonly KitPath[]> {
+  const importersByFile = new Map<KitPath, KitPath[]>();
+  for (const importer of listKitFiles(KIT_TESTS)) {
+    for (const {specifier} of importedNames(importer)) {
+      for (const file of listCandidateFiles(path.posix.join(importer, '..', specifier))) {
+        importersByFile.set(file, [...importersByFile.get(file) ?? [], importer]);
       }
     }
-    return {used, scanned};
   }
+  return importersByFile;
 }
 
-function whyAllDependOn(file: KitPath): string | undefined {
-  if (SETTINGS.test(file)) return 'it has settings for the whole kit';
-  if (isDeclaration(file)) return 'it declares a part or a lab';
-  const isEntryPoint = liesIn(file, 'harness') && readKitFile('package.json').includes(file);
-  if (isEntryPoint) return 'package.json names it';
-  const isInSandbox = findOwner(file)?.part.inSandbox?.some(place => liesIn(file, place));
-  return isInSandbox === true || CORE_SOLUTION.test(file) ? 'any box may load it' : undefined;
+/** An elective's part also has its lab's pages, tests and solutions. */
+function findPart(file: KitPath): Part | undefined {
+  const elective = allLabs().find(lab => placesOf(lab).some(place => liesIn(file, place)));
+  return findOwner(file)?.part ?? allParts().find(({name}) => name === elective?.name);
+}
+
+function mayTest(spec: KitPath, part: Part): boolean {
+  const tested = liesIn(spec, KIT_TESTS)
+    ? testedPart(path.join(root, spec))
+    : findPart(spec) ?? allParts().find(({name}) => name === 'labs');
+  if (tested === undefined || tested.audience === 'makers') return true;
+  return tested === part || neededParts(tested).includes(part);
 }

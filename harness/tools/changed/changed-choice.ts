@@ -40,7 +40,7 @@ export function listSpecs({all, rest}: TestOptions): readonly KitPath[] {
 }
 
 function chooseFor(changed: readonly KitPath[], options: TestOptions): ChangedChoice {
-  const affectedSpecs = new AffectedSpecs(listSpecs({all: true}), changed);
+  const affectedSpecs = new AffectedSpecs(listSpecs({all: true}));
   const effects = changed.map(file => ({file, ...affectedSpecs.by(file)}));
   const affected = new Set(effects.flatMap(({specs}) => specs));
   const offered = new Set(listSpecs(options));
