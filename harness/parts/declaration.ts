@@ -36,7 +36,7 @@ export interface Part {
   readonly packages?: readonly string[];
   /** Its pages in `docs/`. A students' copy that has the part has these, too. */
   readonly pages?: readonly KitPath[];
-  /** Folders of data or other languages, which nothing imports. A copy gets them whole. */
+  /** Folders of data or other languages, which nothing imports. A copy gets all but Go's tests. */
   readonly foreignSources?: readonly KitPath[];
   /** Programs for boxes, with their support code. The grader's sandbox gets these files. */
   readonly inSandbox?: readonly KitPath[];

@@ -42,6 +42,9 @@ export const GO_LABS = {
   version: '1.22', kitFolder: 'harness/go-labs/go', sample: 'harness/go-labs/sample',
 } as const satisfies Language;
 
+/** This matches the tests of the kit's own Go code, and their data. No build needs them. */
+export const GO_TEST_FILE = /^harness\/.*(_test\.go$|\/testdata\/)/;
+
 /**
  * The options of Java make a program behave alike on every machine:
  * - The class path ignores a student's CLASSPATH.

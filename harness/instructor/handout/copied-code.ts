@@ -12,6 +12,7 @@ import {allParts, findOwner, neededParts, ownedFiles} from '../../parts/all-part
 import type {KitPath, Part} from '../../parts/declaration';
 import {importedFiles, importedNames, resolveImport} from '../../parts/imports';
 import {isKitFile, isScript, listKitFiles, readKitFile, toKitPath} from '../../parts/kit-files';
+import {GO_TEST_FILE} from '../../programs/languages';
 import {PLACEHOLDERS} from '../../protocols/given-files';
 import {courseTestName} from '../../scenario/course-tests';
 import {folderOf, specFilesOf, warmUp} from '../../scenario/labs';
@@ -60,7 +61,8 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
     ...[warmUp, ...labs].flatMap(directTestFiles),
     ...labs.flatMap(listExampleFiles),
-    ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles),
+    ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles)
+      .filter(file => !GO_TEST_FILE.test(file)),
     ...labs.flatMap(listModelFiles),
     ...further,
   ]);

@@ -56,6 +56,12 @@ describe('a students\' copy', () => {
     expect(copiedCode(allLabs()).files.filter(file => inKit.includes(file))).to.deep.equal([]);
   });
 
+  it('has the builder for the Go labs, without its tests and their data', () => {
+    const goFiles = copiedCode(labsNamed(12)).files.filter(file => file.includes('/go-labs/go/'));
+    expect(goFiles).to.include.members(['harness/go-labs/go/main.go', 'harness/go-labs/go/go.mod']);
+    expect(goFiles.filter(file => /_test\.go$|testdata/.test(file))).to.deep.equal([]);
+  });
+
   for (const labs of [[1, 2], [1, 7]]) {
     it(`with labs ${labs.join(' and ')} has its parts' pages, and all that they link to`, () => {
       const pages = copiedCode(labsNamed(...labs)).files.filter(file => file.startsWith('docs/'));

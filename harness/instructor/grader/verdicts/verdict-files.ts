@@ -12,7 +12,7 @@ import type {KitPath} from '../../../parts/declaration';
 import {namesImportedByText, resolveImport} from '../../../parts/imports';
 import {isScript, liesIn, listKitFiles, readKitFile} from '../../../parts/kit-files';
 import {sandboxFiles} from '../../../parts/sandbox-files';
-import {GO_LABS} from '../../../programs/languages';
+import {GO_LABS, GO_TEST_FILE} from '../../../programs/languages';
 import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {computedOnce} from '../../../system/computed-once';
@@ -21,7 +21,6 @@ import {sharedDigest} from './shared-digests';
 
 /** This matches pages, editors' backups and hidden files: 'README.md', 'log.ts~', 'a/.DS_Store'. */
 const PAGE_OR_LITTER = /\.md$|~$|[\\/]\.[^\\/]*$/;
-const GO_TEST_FILE = /^harness\/.*(_test\.go$|\/testdata\/)/;
 
 /** These files count only by their harms, so a new hint regrades nobody. */
 export const RULE_ROWS = 'harness/rules/rows';
