@@ -2,7 +2,7 @@
  * Every promised path of a release still works with its values, or says what replaces it.
  *
  * A file that was never public and is newer than version 0.7.0 may move or go without a trace.
- * An offered name, or a path that a manual named, must work.
+ * An offered name, or a path that a promising page named, must work.
  * Read next: promised-paths.ts; former-exports.spec.ts, for the tables that make it so.
  */
 import {expect} from 'chai';
@@ -16,7 +16,7 @@ import {isImportable, readExports, withoutEnding} from './exported-names';
 import type {KitExports} from './exported-names';
 import {RELEASES, unpacked} from './fixtures';
 import {
-  isWhollyPromised, keepPromisedPaths, LAST_WHOLLY_PROMISED, listTestImports,
+  isWhollyPromised, keepPromisedPaths, keepPromisingPages, LAST_WHOLLY_PROMISED, listTestImports,
 } from './promised-paths';
 
 const ADVICE = 'see "When code moves or goes" in tests/kit/compatibility/README.md';
@@ -65,7 +65,7 @@ for (const release of RELEASES) {
     });
 
     it('find each file that its manual named', () => {
-      const named = listNamedPaths(manual.folder, allPaths);
+      const named = listNamedPaths(release, manual.folder, allPaths);
       expect(named).to.have.length.above(10);
       const gone = named.filter(formerPath => ['lost', 'removed'].includes(locate(formerPath)));
       expect(gone, ADVICE).to.deep.equal([]);
@@ -139,9 +139,10 @@ function isDeclaredIn(formerPath: string, name: string): boolean {
 }
 
 /** Pages leave out the first folders of a path. A word that could mean two files is passed over. */
-function listNamedPaths(manual: string, formerPaths: readonly string[]): string[] {
+function listNamedPaths(release: string, manual: string, formerPaths: readonly string[]): string[] {
   // The changelog names the files that are gone.
-  const pages = filesBelow(manual).filter(page => page !== 'CHANGELOG.md');
+  const pages = keepPromisingPages(filesBelow(manual), release)
+    .filter(page => page !== 'CHANGELOG.md');
   const text = pages.map(page => fs.readFileSync(path.join(manual, page), 'utf8')).join('\n');
   const words = new Set(text.match(/\b[\w-]+(\/[\w-]+)*(\.[jt]s\b|\/[\w-]*)/g));
   return [...words].flatMap(word => {

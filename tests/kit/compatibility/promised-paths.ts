@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {KitPath} from '../../../harness/parts/declaration';
 import {namesImportedByText} from '../../../harness/parts/imports';
-import {isScript} from '../../../harness/parts/kit-files';
+import {isScript, liesIn} from '../../../harness/parts/kit-files';
 import {ENTRY_POINTS, findWrittenPath} from '../house/lint/public-files';
 import {filesBelow} from './archive';
 import {withoutEnding} from './exported-names';
@@ -20,6 +20,12 @@ export const LAST_WHOLLY_PROMISED = '2de50f70';
 /** These are the labs, their tests' helpers, and the files behind the package's entry points. */
 const ALWAYS_PUBLIC = [/^(labs|tests)\//, ...ENTRY_POINTS];
 
+/** This is version 0.9.0, the last whose pages for maintainers promise the files that they name. */
+const LAST_WITH_ALL_PAGES = 'de28e06d';
+
+const MAINTAINERS_PLACES =
+  ['CONTRIBUTING.md', 'docs/architecture.md', 'docs/figures.md', 'harness', 'tests'];
+
 export interface TestImport {
   readonly test: KitPath;
   readonly specifier: string;
@@ -27,6 +33,13 @@ export interface TestImport {
 
 export function isWhollyPromised(release: string): boolean {
   return RELEASES.indexOf(release) <= RELEASES.indexOf(LAST_WHOLLY_PROMISED);
+}
+
+/** Lists the files of a release's manual whose paths and examples must go on working. */
+export function keepPromisingPages(pages: readonly string[], release: string): readonly string[] {
+  const releasesWithAllPages = RELEASES.slice(0, RELEASES.indexOf(LAST_WITH_ALL_PAGES) + 1);
+  if (releasesWithAllPages.includes(release)) return pages;
+  return pages.filter(page => !MAINTAINERS_PLACES.some(place => liesIn(page, place)));
 }
 
 /** @param folder has the unpacked tests of a release. */

@@ -8,7 +8,7 @@ import {isKitFile} from '../../../harness/parts/kit-files';
 import {ENTRY_POINTS, findImportedKitFile, readPublicFiles} from '../house/lint/public-files';
 import {shippedLabs} from '../shipped-labs';
 import {labsOf, RELEASES, unpacked} from './fixtures';
-import {keepPromisedPaths, listTestImports} from './promised-paths';
+import {keepPromisedPaths, keepPromisingPages, listTestImports} from './promised-paths';
 
 describe('the list of public files', () => {
   const archives = RELEASES.map(release => unpacked(release, 'tests'));
@@ -48,5 +48,26 @@ describe('a path of a release after 0.7.0', () => {
       .map(specifier => ({test: 'tests/14-gossip/01-rumours.spec.ts', specifier}));
     expect(keepPromisedPaths([...promised, ...internal], ['harness/runner/turns'], imports))
       .to.deep.equal(promised);
+  });
+});
+
+describe('a page for maintainers', () => {
+  const forUsers = [
+    'README.md', 'HANDOUT.md', 'labs/1-log/README.md', 'docs/policy.md', 'docs/imports.md',
+    'docs/writing-tests.md', 'docs/own-lab.md', 'docs/examples/README.md',
+  ];
+  const pages = [
+    ...forUsers, 'CONTRIBUTING.md', 'docs/architecture.md', 'docs/figures.md', 'harness/README.md',
+    'harness/runner/README.md', 'tests/kit/compatibility/README.md',
+  ];
+
+  it('promises what it names in every release up to 0.9.0', () => {
+    for (const release of ['25e3bf6', '2de50f70', 'de28e06d']) {
+      expect(keepPromisingPages(pages, release), release).to.deep.equal(pages);
+    }
+  });
+
+  it('promises nothing in a later release', () => {
+    expect(keepPromisingPages(pages, 'a-later-one')).to.deep.equal(forUsers);
   });
 });

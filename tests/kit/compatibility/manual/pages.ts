@@ -14,6 +14,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {shippedLabs} from '../../shipped-labs';
 import {filesBelow, unpack} from '../archive';
 import {RELEASES, fixture} from '../fixtures';
+import {keepPromisingPages} from '../promised-paths';
 
 /** A file of a manual, or a piece of one. */
 export interface Excerpt {
@@ -78,7 +79,7 @@ async function readRelease(release: string): Promise<readonly Excerpt[]> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-manual-'));
   try {
     await unpack(fixture(release, 'manual.tar.br'), folder);
-    return filesBelow(folder)
+    return keepPromisingPages(filesBelow(folder), release)
       .map(file => ({release, file, text: fs.readFileSync(path.join(folder, file), 'utf8')}));
   } finally {
     removeFolder(folder);
