@@ -101,8 +101,6 @@ export interface LabGrade {
   readonly scenarios: readonly ScenarioGrade[];
   /** The rules that protect data and broke in its scenarios; absent if none. */
   readonly safetyBroken?: readonly string[];
-  /** The policy's cap, even if it took nothing. Absent if there is none, or if nothing broke. */
-  readonly safetyCap?: {readonly share: number; readonly isByPart: boolean};
   /** Where the policy lets an unsafe lab earn only so much, and its scenarios came to more. */
   readonly capped?: Capped;
   /** The points that step points add to those of `scenarios`, per part. Absent if none. */
@@ -113,6 +111,8 @@ export interface LabGrade {
   readonly pastedCode?: readonly PastedCode[];
   /** All graded hand-ins of this lab, the earliest first; absent if there was only one. */
   readonly handIns?: readonly HandInGrade[];
+  /** The lab, graded without the tests that are shown last. Absent if all are shown at once. */
+  readonly earlierStage?: LabGrade;
 }
 
 export interface BrokenLab {
@@ -120,8 +120,8 @@ export interface BrokenLab {
   readonly name: string;
   /** Present if it fails without these files, which were not handed in. */
   readonly missingFiles?: readonly string[];
-  /** Naming it gives away failures of tests with these visibilities. */
-  readonly visibilities: readonly Visibility[];
+  /** Naming it gives away the failure of a test with this visibility. */
+  readonly visibility: Visibility;
 }
 
 /** The function that most likely has the mistake, found by what ran in the tests that failed. */

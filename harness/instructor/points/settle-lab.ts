@@ -14,6 +14,7 @@ import type {StepGain} from '../../scenario/points';
 import {findStepOfTest} from '../../scenario/test-step';
 import type {Told} from '../grader/engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
+import {listLastStage, withOnlyTests} from './earlier-stage';
 import {exactPoints, roundPoints} from './grade';
 import type {BrokenLab, Capped, FunctionToFix, LabGrade, ScenarioGrade} from './grade';
 import {revealOf, visibilityOf, worthOf} from './policy';
@@ -72,15 +73,17 @@ interface Scoring {
 export function labGrade(found: LabFound, policy: Policy): LabGrade {
   const worth = worthOf(policy, {number: found.lab, points: found.points});
   const shareOf = sharesOf(found, worth, policy);
-  const stepsByTest = findSteps(found, policy);
-  const parts = splitIntoParts(found, worth, shareOf)
-    .map(part => settlePart(part, found, {policy, shareOf, stepsByTest}));
+  return gradeTests(found, worth, {policy, shareOf, stepsByTest: findSteps(found, policy)});
+}
+
+function gradeTests(found: LabFound, worth: number, scoring: Scoring): LabGrade {
+  const {policy, shareOf, stepsByTest} = scoring;
+  const parts = splitIntoParts(found, worth, shareOf).map(part => settlePart(part, found, scoring));
   const earnedIn = (run: (part: SettledPart) => Counted): number =>
     roundPoints(parts.reduce((sum, part) => sum + run(part).earned, 0));
   const isOwn = parts.every(({own, better}) => better === own);
   const broke = inSafetyOrder(parts.flatMap(({better}) => better.broke));
   const capped = capOver(parts, found);
-  const share = broke.length === 0 ? undefined : policy.safety?.labAtMost;
   const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned, stepGains}}) => {
     const forTests = stepGains.reduce((rest, {kept}) => rest - kept, earned);
     // Schema 1 kept the sum in whole cents.
@@ -104,10 +107,28 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
     scenarios: tests,
     ...broke.length === 0 ? {} : {safetyBroken: broke},
-    ...share !== undefined && {safetyCap: {share, isByPart: found.isByPart === true}},
     ...gains.length > 0 && {stepGains: gains},
     ...definedFields({fixFirst, capped, brokenEarlier: nameBrokenLabs(found, policy)}),
+    ...definedFields({earlierStage: gradeEarlierStage(found, scoring)}),
   };
+}
+
+function gradeEarlierStage(found: LabFound, scoring: Scoring): LabGrade | undefined {
+  const {policy, shareOf, stepsByTest} = scoring;
+  const later = listLastStage(found, policy);
+  if (later.length === 0) return undefined;
+  const tests = found.scenarios.filter(test => !later.includes(test));
+  const earlier = withOnlyTests(found, tests);
+  // Step points follow from all public tests of a part, so they wait for the last one.
+  const waitingParts = new Set(later
+    .filter(test => stepsByTest.get(test) !== undefined && shareOf(test) > 0)
+    .map(({part}) => part));
+  const steps = new Map(earlier.scenarios.map((test, n) =>
+    [test, waitingParts.has(test.part) ? undefined : stepsByTest.get(tests[n]!)]));
+  const worth = tests.reduce((sum, test) => sum + shareOf(test), 0);
+  const grade = gradeTests(earlier, worth, {...scoring, stepsByTest: steps});
+  // The runs are not compared, because a later test may decide how far the own run has gone.
+  return {...grade, pointsMost: roundPoints(worth), ownPoints: grade.points, standInPoints: null};
 }
 
 /** Schema 1 kept only the sum of one of its two runs, so it gets no step points. */
@@ -140,14 +161,10 @@ function nameBrokenLabs(
   const failures = scenarios.filter(own => failsOnlyOnStandIns(own) ||
     (own.verdict !== 'passed' && (own.stoodIn ?? own).verdict !== 'not written'));
   return brokenEarlier?.flatMap(broken => {
-    const failure = failures.find(test => comesBefore(broken, lab, test));
-    if (failure === undefined) return [];
-    const visibilities = [
-      visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden),
-      visibilityOf(policy, lab, failure.name, failure.isHidden),
-    ];
+    if (!failures.some(test => comesBefore(broken, lab, test))) return [];
+    const visibility = visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden);
     const name = `${broken.lab}${broken.part ?? ''}`;
-    return [{name, visibilities, ...definedFields({missingFiles: broken.missingFiles})}];
+    return [{name, visibility, ...definedFields({missingFiles: broken.missingFiles})}];
   });
 }
 

@@ -29,13 +29,17 @@ export function sharedLabGrade(found: LabFound, policy: Policy): LabGrade {
   grades.set(scenarios, byKey);
   let grade = byKey.get(key);
   if (grade === undefined) {
-    const own = labGrade(found, policy);
-    const shared = own.scenarios
-      .map(test => (test.verdict === 'failed' ? test : common.shareNamed(test)));
-    grade = {...own, scenarios: shared};
+    grade = withSharedTests(labGrade(found, policy), common);
     byKey.set(key, grade);
   }
   return checksum === undefined ? grade : {...grade, checksum};
+}
+
+function withSharedTests({earlierStage, ...lab}: LabGrade, common: CommonValues): LabGrade {
+  const scenarios =
+    lab.scenarios.map(test => (test.verdict === 'failed' ? test : common.shareNamed(test)));
+  if (earlierStage === undefined) return {...lab, scenarios};
+  return {...lab, scenarios, earlierStage: withSharedTests(earlierStage, common)};
 }
 
 function settledUnder(policy: Policy): SettledLabs {

@@ -7,16 +7,11 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {definedFields} from '../../host/json';
-import {scorePart} from '../../scenario/points';
-import type {PartScore} from '../../scenario/points';
-import {groupedBy} from '../../system/grouped-by';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {withoutConfirmations} from '../points/confirmations';
 import {gradedExtras} from '../points/extras';
-import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {
-  Capped, Grade, LabGrade, Lateness, ScenarioGrade, StaffComment,
-} from '../points/grade';
+import {pointsByHand, roundPoints, sumOf} from '../points/grade';
+import type {Grade, LabGrade, Lateness, ScenarioGrade, StaffComment} from '../points/grade';
 import type {Attempt, LabAccount} from '../points/lab-account';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
@@ -32,12 +27,6 @@ const HIDDEN_TESTS = 'tests/hidden/';
 const GRADER_FAILED =
   'the grader itself failed, which costs no points; your instructor has been told';
 const NOT_JUDGED = 'this test could not judge your code; your instructor has been told';
-
-/** The seen tests that are under one cap: those of a part, or of the whole lab. */
-interface SeenPart extends PartScore {
-  readonly letter: string;
-  readonly tests: readonly ScenarioGrade[];
-}
 
 /**
  * For a reader who shows every test it is given: a page, a file. A lab with tests that may not be
@@ -92,13 +81,14 @@ export function revealed(whole: Grade, seen: ReadonlySet<Visibility> = AT_ONCE):
   const comments = all
     .map(comment => ({...comment, text: withoutConfirmations(comment.text)}))
     .filter(comment => comment.text !== '' && mayShowComment(whole, comment, seen));
-  let hidden = 0;
+  const hiddenTests =
+    grade.labs.flatMap(({lab, scenarios}) => scenarios.filter(({isHidden}) => isHidden)
+      .map(({name}) => `${lab}-${name}`));
   return {
     ...comments.length === 0 ? {} : {comments},
     ...grade, slips: grade.slips.map(slipForStudent),
     ...definedFields({accounts: grade.accounts?.map(account => accountForStudent(account, seen))}),
-    labs: grade.labs.map(({pastedCode: _forStaff, ...lab}) => withBroken(withSeenLabs(lab, seen),
-      lab.scenarios.map(one => toldOf(one, one.isHidden ? ++hidden : 0, seen)))),
+    labs: grade.labs.map(lab => revealLab(lab, seen, hiddenTests)),
   };
 }
 
@@ -124,15 +114,22 @@ export function mayShowComment(
 ): boolean {
   if (comment.mistake === undefined) return true;
   return labs.filter(({lab}) => lab === comment.lab)
-    .flatMap(lab => findAnswered(comment, findMistakes(lab))?.failures ?? [])
-    .some(({reveal, visibility}) => reveal !== 'nothing' && seen.has(visibility));
+    .map(lab => findMistakes(scoreSeenTests(lab, seen)))
+    .flatMap(mistakes => findAnswered(comment, mistakes)?.failures ?? [])
+    .some(({reveal}) => reveal !== 'nothing');
 }
 
-/** An earlier lab is called broken only if the student may see a test that says so. */
-function withSeenLabs(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
-  const brokenEarlier = lab.brokenEarlier
-    ?.filter(({visibilities}) => visibilities.every(visibility => seen.has(visibility)));
-  return {...lab, ...definedFields({brokenEarlier})};
+/** @param hiddenTests has the submission's hidden tests, which are numbered in this order. */
+function revealLab(
+  {pastedCode: _forStaff, ...lab}: LabGrade, seen: ReadonlySet<Visibility>,
+  hiddenTests: readonly string[],
+): LabGrade {
+  const scenarios =
+    lab.scenarios.map(test => toldOf(test, hiddenTests.indexOf(`${lab.lab}-${test.name}`) + 1));
+  // An earlier lab is called broken only if the student may see a test that says so.
+  const brokenEarlier = lab.brokenEarlier?.filter(({visibility}) => seen.has(visibility));
+  const earlierStage = lab.earlierStage && revealLab(lab.earlierStage, seen, hiddenTests);
+  return withBroken({...lab, ...definedFields({brokenEarlier, earlierStage})}, scenarios);
 }
 
 /** Names only those broken rules that the scenarios tell of. */
@@ -143,68 +140,15 @@ function withBroken(
   return {...lab, scenarios, ...broken.length === 0 ? {} : {safetyBroken: broken}};
 }
 
-/** Scores a lab as if it had no other tests, with its step points and its cap. */
+/** Returns a lab as if it had no other tests, with the run, step points and cap that they give. */
 export function scoreSeenTests(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
-  const shown = lab.scenarios.filter(test => seen.has(test.visibility));
-  if (shown.length === lab.scenarios.length) return lab;
-  const {
-    safetyCap, capped: _capped, stepGains: _gains, handIns: _handIns, ...rest
-  } = withBroken(lab, shown);
-  // A cap without parts covers the whole lab.
-  const isByPart = safetyCap?.isByPart === true;
-  const parts = [...groupedBy(lab.scenarios, ({part = ''}) => (isByPart ? part : ''))]
-    .map(([letter, tests]) => scoreSeenPart(lab, {letter, tests}, seen));
-  const scenarios = safetyCap === undefined ? shown : shown.map(test =>
-    withPointsUnderCap(test, parts.find(({tests}) => tests.includes(test))!));
-  const stepGains = parts.flatMap(part => part.stepGains)
-    .map(gain => ({...gain, points: exactPoints(gain.points), kept: exactPoints(gain.kept)}));
-  const points = roundPoints(sumOf(scenarios, 'points') + sumOf(stepGains, 'kept'));
-  const cappedParts = parts.filter(({earned, uncapped}) => earned < uncapped)
-    .map(part => ({part: part.letter, ...addUpCap([part])}));
-  const capped = {...addUpCap(parts), ...isByPart && {parts: cappedParts}};
-  return {
-    ...rest, scenarios, points, ownPoints: points, standInPoints: null,
-    pointsMost: roundPoints(sumOf(shown, 'pointsMost')),
-    ...stepGains.length > 0 && {stepGains},
-    ...cappedParts.length > 0 && {capped},
-  };
-}
-
-/** Step points follow from all public tests of a part, so they are left out while one is unseen. */
-function scoreSeenPart(
-  {safetyCap}: LabGrade, {letter, tests: all}: Pick<SeenPart, 'letter' | 'tests'>,
-  seen: ReadonlySet<Visibility>,
-): SeenPart {
-  const tests = all.filter(test => seen.has(test.visibility));
-  const partsWithoutSteps = new Set(all
-    .filter(test => test.step !== undefined && test.pointsMost > 0 && !seen.has(test.visibility))
-    .map(test => test.part));
-  const scored = tests.map(({pointsMost, verdict, broke, part, step}) => ({
-    points: pointsMost, verdict, part,
-    canLoseData: broke !== undefined,
-    step: partsWithoutSteps.has(part) ? undefined : step,
-  }));
-  return {letter, tests, ...scorePart(scored, {cap: safetyCap?.share})};
-}
-
-/** The cap takes step points first. The passed tests share what it leaves beside them. */
-function withPointsUnderCap(test: ScenarioGrade, {passed, earned}: PartScore): ScenarioGrade {
-  if (test.verdict !== 'passed') return test;
-  const factor = earned < passed ? earned / passed : 1;
-  return {...test, points: exactPoints(test.pointsMost * factor)};
-}
-
-function addUpCap(parts: readonly PartScore[]): Capped {
-  return {
-    points: roundPoints(sumOf(parts, 'uncapped')),
-    atMost: roundPoints(sumOf(parts, 'earned')),
-  };
+  if (lab.scenarios.every(test => seen.has(test.visibility))) return lab;
+  // Students who share a stage may have handed in different files.
+  return scoreSeenTests({...lab.earlierStage!, ...definedFields({checksum: lab.checksum})}, seen);
 }
 
 /** @param number of a hidden test, among the submission's. */
-function toldOf(
-  scenario: ScenarioGrade, number: number, seen: ReadonlySet<Visibility>,
-): ScenarioGrade {
+function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   const {
     text, card, picture, recording, token, seedFailed, cause, broke, rule, form, reason, isRuleOnly,
     isLucky, isMasked, ...verdict
@@ -215,9 +159,7 @@ function toldOf(
     return {...verdict, ...definedFields({broke}), cause, reason: NOT_JUDGED};
   }
   const claim = {
-    ...verdict, ...definedFields({cause, reason, broke, rule, form, isRuleOnly, isLucky}),
-    // The summary counts these tests, and no platform holds it back.
-    ...seen.has(scenario.visibility) ? definedFields({isMasked}) : {},
+    ...verdict, ...definedFields({cause, reason, broke, rule, form, isRuleOnly, isLucky, isMasked}),
     ...token === undefined || scenario.isHidden ? {} : {token},
     ...seedFailed === undefined || scenario.isHidden ? {} : {seedFailed},
   };

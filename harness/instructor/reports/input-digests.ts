@@ -63,15 +63,16 @@ export class InputDigests {
   private ofGrade(grade: Grade): string {
     let digest = this.byGrade.get(grade);
     if (digest === undefined) {
-      const labs = grade.labs.map(lab => ({
-        ...lab,
-        scenarios: this.ofTests(lab.scenarios),
-        files: this.stampLab(grade, lab),
-      }));
+      const labs = grade.labs.map(lab => ({...this.ofLab(lab), files: this.stampLab(grade, lab)}));
       digest = digestText(JSON.stringify({...grade, labs, policy: undefined}));
       this.byGrade.set(grade, digest);
     }
     return digest;
+  }
+
+  private ofLab({scenarios, earlierStage, ...lab}: LabGrade): object {
+    const earlier = earlierStage && this.ofLab(earlierStage);
+    return {...lab, scenarios: this.ofTests(scenarios), earlier};
   }
 
   private ofTests(tests: readonly ScenarioGrade[]): string {

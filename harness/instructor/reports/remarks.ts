@@ -48,16 +48,10 @@ interface WorstProblem {
   readonly suspect?: FunctionToFix;
 }
 
-/**
- * The problem that feedback begins with. Public tests come first, because students can run them.
- *
- * @param seen the tests that may be spoken of.
- */
-export function findWorstProblem(
-  {labs}: Pick<Grade, 'labs'>, seen: (test: ScenarioGrade) => boolean = () => true,
-): WorstProblem | undefined {
+/** Feedback begins with this problem. Public tests come first, because students can run them. */
+export function findWorstProblem({labs}: Pick<Grade, 'labs'>): WorstProblem | undefined {
   const all = labs.flatMap(lab => lab.scenarios
-    .filter(test => test.verdict === 'failed' && test.cause !== 'grader' && seen(test))
+    .filter(test => test.verdict === 'failed' && test.cause !== 'grader')
     .map(test => ({lab, test, isExplained: lab.fixFirst?.scenarios.includes(test.name) === true})));
   // A mistake in an older hand-in may have been repaired since.
   const newest = all.filter(({lab}) => lab.checksum === all.at(-1)?.lab.checksum);

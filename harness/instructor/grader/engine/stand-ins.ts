@@ -98,8 +98,10 @@ export function followsFailedPart(lab: Lab, findings: readonly Finding[]): boole
 /** Says whether tests that have failed on stand-ins did better on the student's own files. */
 export function didBetterOnOwn(own: readonly Finding[], standIns: readonly Finding[]): boolean {
   if (own.some(finding => finding.verdict === 'passed' && canUseStandIns(finding))) return true;
-  const listUnsafeParts = (findings: readonly Finding[]): readonly unknown[] =>
-    findings.filter(({told}) => told.broke !== undefined).map(({task}) => task.definition.part);
+  // Students may see the public tests first, so a hidden test cannot make up for one of those.
+  const listUnsafeParts = (findings: readonly Finding[]): readonly string[] => findings
+    .filter(({told}) => told.broke !== undefined)
+    .map(({task}) => `${task.definition.part} ${task.isHidden}`);
   return listUnsafeParts(standIns).some(part => !listUnsafeParts(own).includes(part));
 }
 

@@ -38,15 +38,16 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
       ...commentLines(grade),
     ]);
   }
+  const shown = showsTotal ? grade : withoutUnseenFacts(grade);
   return withOverride(grade, showsTotal, [
     ...slips.some(waitsForSandbox) ? [NOT_GRADED_YET, ''] : [],
     ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),
     ...showsTotal ? pointsByLab(grade) : ['Points are shown later, because some tests are not ' +
       'shown yet.'],
-    ...brokenLabLines(grade),
-    ...whereToBegin(grade),
+    ...brokenLabLines(shown),
+    ...whereToBegin(shown),
     ...override === undefined ? penalties(grade, {showsTotal}) : [],
-    ...remarks(showsTotal ? grade : withoutUnseenFigures(grade)),
+    ...remarks(shown),
     ...commentLines(grade),
     ...typeErrorLines(grade),
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
@@ -98,9 +99,8 @@ function brokenLabLines({labs}: Grade): readonly string[] {
     .flatMap(({headline, advice}) => ['', oneLine(headline), oneLine(advice)]);
 }
 
-/** Speaks only of tests that are shown by now. */
 function whereToBegin(grade: Grade): readonly string[] {
-  const worst = findWorstProblem(grade, ({visibility}) => visibility === 'visible');
+  const worst = findWorstProblem(grade);
   if (worst === undefined) return [];
   const {lab, test, details, suspect} = worst;
   if (test.card?.brokenFile !== undefined && test.text !== undefined) {
@@ -146,9 +146,10 @@ function penalties(grade: Grade, {showsTotal}: SummaryOptions): readonly string[
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
-/** The cap, step points and the free time that is left may all depend on unseen tests. */
-function withoutUnseenFigures({daysLeft: _days, hoursLeft: _hours, ...grade}: Grade): Grade {
-  const labs = grade.labs.map(({capped: _capped, stepGains: _gains, ...lab}) => lab);
+/** The free time that is left may depend on unseen tests. The cap and step points have rows. */
+function withoutUnseenFacts({daysLeft: _days, hoursLeft: _hours, ...grade}: Grade): Grade {
+  const labs = grade.labs.map(lab => scoreSeenTests(lab, AT_ONCE))
+    .map(({capped: _capped, stepGains: _gains, ...lab}) => lab);
   return {...grade, labs};
 }
 

@@ -64,6 +64,20 @@ describe('the grade of a lab', () => {
     expect(grade.scenarios[2]).to.include({verdict: 'failed', reason, points: 0});
   });
 
+  it('keeps the own run\'s texts if that is the better run of the public tests alone', () => {
+    const hidden = {...tasks[2]!, isHidden: true};
+    const unsafe = (finding: Finding): Finding =>
+      ({...finding, told: {...finding.told, broke: ['one-vote']}});
+    const [cured, second, third] = findings(['failed', 'failed', 'failed'], 'own')
+      .map(finding => ({...finding, told: {...finding.told, text: 'the report'}}));
+    const [passed, failed] = findings(['passed', 'failed'], 'stood in');
+    const inHidden = unsafe({...third!, task: hidden});
+    const {scenarios} = labFound({
+      lab, own: [cured!, second!, inHidden], standIns: [passed!, unsafe(failed!), inHidden],
+    });
+    expect(scenarios[0]).to.include({text: 'the report'});
+  });
+
   it('takes the points of a pass that was not confirmed, and says why', () => {
     const [first] = findings(['passed'], '');
     const told = unconfirmed(first!, new Map([[9, {

@@ -1,10 +1,14 @@
 /** What a student may see of a grade, and what cannot be worked out from it. */
 import {expect} from 'chai';
 import type {Grade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Reveal, Visibility} from '../../../../harness/instructor/points/policy';
+import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import {AT_ONCE, feedbackOf, revealed} from '../../../../harness/instructor/reports/feedback';
 import {playCommandFor, replayCommandFor} from '../../../../harness/scenario/token';
-import {madeGrade, madeLab, madeScenario} from '../run/made-grades';
+import {
+  foundLab, foundScenario, madeGrade, madeLab, madeScenario, withStages,
+} from '../run/made-grades';
 
 const TOKEN = '5-figure-8-s7-v0.1.0';
 const REPLAY = replayCommandFor(TOKEN);
@@ -60,9 +64,9 @@ describe('feedback', () => {
   function withOther(visibility: Visibility, points: number): Grade {
     return madeGrade('kim', {
       total: 10 + points - 1.5, typePenalty: 1.5,
-      labs: [{...madeLab(5, 10 + points, 20), standInPoints: 3, scenarios: [
+      labs: [withStages({...madeLab(5, 10 + points, 20), standInPoints: 3, scenarios: [
         madeScenario(), madeScenario({name: 'other', points, visibility}),
-      ]}],
+      ]})],
     });
   }
 
@@ -80,19 +84,19 @@ describe('feedback', () => {
 
   it('tells of broken safety what its tests may tell, and no points of other tests', () => {
     const unsafe = (reveal: Reveal, visibility: Visibility, isPassed: boolean): Grade => {
-      const factor = isPassed ? 0.5 : 1;
-      return madeGrade('kim', {labs: [{
-        ...madeLab(5, 10, 30), safetyBroken: ['Log Matching'],
-        safetyCap: {share: 1 / 3, isByPart: false},
-        ...isPassed ? {capped: {points: 20, atMost: 10}} : {},
-        scenarios: [
-          madeScenario({points: 10 * factor}),
-          madeScenario({name: 'broke', points: 0, verdict: 'failed', broke: ['Log Matching'],
-            reveal, visibility}),
-          madeScenario({name: 'other', visibility, ...isPassed ? {points: 10 * factor}
-            : {points: 0, verdict: 'failed'}}),
-        ],
-      }]});
+      const scenarios = [
+        foundScenario(),
+        foundScenario({name: 'broke', verdict: 'failed', broke: ['Log Matching']}),
+        foundScenario({name: 'other', verdict: isPassed ? 'passed' : 'failed'}),
+      ];
+      const lab = labGrade(foundLab(5, 30, {pointsMost: 30, scenarios}), {
+        ...DEFAULT_POLICY, safety: {labAtMost: 1 / 3},
+        reveal: {...DEFAULT_POLICY.reveal, scenarios: {'5-broke': reveal}},
+        visibility: {
+          ...DEFAULT_POLICY.visibility, scenarios: {'5-broke': visibility, '5-other': visibility},
+        },
+      });
+      return madeGrade('kim', {labs: [lab]});
     };
     expect(feedbackOf(unsafe('claim', 'visible', true)).labs[0])
       .to.deep.include({safetyBroken: ['Log Matching'], capped: {points: 20, atMost: 10}});

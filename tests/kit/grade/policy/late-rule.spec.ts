@@ -12,7 +12,7 @@ import type {LateDays} from '../../../../harness/instructor/points/late-days';
 import {withCoursePoints} from '../../../../harness/instructor/handout/course-pages';
 import {courseLines} from '../../../../harness/scenario/course';
 import {findLab} from '../../../../harness/scenario/labs';
-import {madeGrade, madeLab, madeScenario} from '../run/made-grades';
+import {madeGrade, madeLab, madeScenario, withStages} from '../run/made-grades';
 
 const DUE = '2026-10-01T23:59:00-04:00';
 const SLIDING: Partial<LatePolicy> = {
@@ -114,7 +114,8 @@ describe('a late rule', () => {
       madeScenario({name: 'unseen', points: 6, pointsMost: 6, visibility: 'hidden'}),
     ];
     const {late} = settled(SLIDING, [[10, 999]]);
-    const seen = feedbackOf(madeGrade('kim', {labs: [{...madeLab(1), scenarios}], late}));
+    const labs = [withStages({...madeLab(1), scenarios})];
+    const seen = feedbackOf(madeGrade('kim', {labs, late}));
     expect([seen.late[0]?.points, seen.total]).to.deep.equal([2, 2]);
   });
 });

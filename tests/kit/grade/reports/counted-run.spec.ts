@@ -97,11 +97,11 @@ describe('a lab on top of a broken one', () => {
   });
 
   it('does not tell on Gradescope that a test which is held back fails on stand-ins', () => {
-    const grade = gradeOf([cured, {...PASSED, stoodIn: onStandIns(OWN_TERM)}]);
-    const lab = grade.labs[0]!;
-    const scenarios = lab.scenarios.with(1, {...lab.scenarios[1]!, visibility: 'after_published'});
-    expect(gradescopeResults(forPlatform(grade)).output).to.include('One test passes');
-    expect(gradescopeResults(forPlatform({...grade, labs: [{...lab, scenarios}]})).output)
+    const tests = [cured, {...PASSED, stoodIn: onStandIns(OWN_TERM)}];
+    const scenarios = {'4-t1': 'after_published'} as const;
+    const policy = {...DEFAULT_POLICY, visibility: {...DEFAULT_POLICY.visibility, scenarios}};
+    expect(gradescopeResults(forPlatform(gradeOf(tests))).output).to.include('One test passes');
+    expect(gradescopeResults(forPlatform(gradeOf(tests, TODAY, policy))).output)
       .to.include('Lab 1 is still broken').and.not.include('One test passes');
   });
 

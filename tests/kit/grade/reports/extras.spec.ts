@@ -12,7 +12,7 @@ import {gradeTable} from '../../../../harness/instructor/reports/grade-table';
 import {studentPage} from '../../../../harness/instructor/reports/html/html-report';
 import {REPORT_MAKERS} from '../../../../harness/instructor/reports/reports';
 import {allLabs} from '../../../../harness/scenario/labs';
-import {madeGrade, madeLab, madeScenario} from '../run/made-grades';
+import {madeGrade, madeLab, madeScenario, withStages} from '../run/made-grades';
 import {context, PLAIN} from './formats/example-grades';
 import {problemsOf} from './formats/grade-schema';
 
@@ -105,9 +105,11 @@ describe('points of an exam', () => {
 
   it('stay where tests are hidden from a student', () => {
     const lab = madeLab(1, 4);
-    const hidden: Grade = {...ADA, points: 11.5, total: 11.5, labs: [{...lab, scenarios: [
+    const scenarios = [
       ...lab.scenarios.slice(0, 1), madeScenario({points: 0, pointsMost: 6, visibility: 'hidden'}),
-    ]}]};
+    ];
+    const labs = [withStages({...lab, scenarios})];
+    const hidden: Grade = {...ADA, points: 11.5, total: 11.5, labs};
     const {points, pointsMost, total} = feedbackOf(hidden);
     expect([points, pointsMost, total]).to.deep.equal([11.5, 14, 11.5]);
   });

@@ -57,10 +57,13 @@ function listTests(results: Results, part?: string): readonly ScenarioFound[] {
 }
 
 function gradeOf(found: LabFound, unseen: Readonly<Record<string, Visibility>> = {}): Grade {
-  const lab = labGrade(found, POLICY);
-  const scenarios = lab.scenarios
-    .map(test => ({...test, visibility: unseen[test.name] ?? 'visible', reveal: 'full' as const}));
-  return madeGrade('kim', {labs: [{...lab, scenarios}], digest: 'a'.repeat(64)});
+  const scenarios = Object.fromEntries(Object.entries(unseen)
+    .map(([name, visibility]) => [`${found.lab}-${name}`, visibility]));
+  const lab = labGrade(found, {
+    ...POLICY, visibility: {...POLICY.visibility, scenarios},
+    reveal: {...POLICY.reveal, hidden: 'full'},
+  });
+  return madeGrade('kim', {labs: [lab], digest: 'a'.repeat(64)});
 }
 
 function lab3(results: Results, unseen?: Partial<Record<TestName, Visibility>>): Grade {

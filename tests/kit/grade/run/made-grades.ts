@@ -5,6 +5,8 @@ import path from 'node:path';
 import type {
   LabFound, ScenarioFound, SubmissionFound,
 } from '../../../../harness/instructor/grader/found';
+import {STAGES} from '../../../../harness/instructor/points/earlier-stage';
+import {roundPoints, sumOf} from '../../../../harness/instructor/points/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY, digestOf, runDigestOf} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
@@ -37,6 +39,17 @@ export function madeLab(lab: number, points = 10, pointsMost = 10): LabGrade {
         ? [madeScenario({name: 'lost', points: 0, pointsMost: lost, verdict: 'failed'})] : [],
     ],
   };
+}
+
+/** Adds the earlier stages to a lab that was made by hand, and has no cap or step points. */
+export function withStages({earlierStage: _stale, ...lab}: LabGrade): LabGrade {
+  const last = STAGES.findLast(stage => lab.scenarios.some(test => test.visibility === stage));
+  if (last === undefined || last === 'visible') return lab;
+  const scenarios = lab.scenarios.filter(test => test.visibility !== last);
+  const points = roundPoints(sumOf(scenarios, 'points'));
+  const pointsMost = roundPoints(sumOf(scenarios, 'pointsMost'));
+  const earlier = {...lab, scenarios, points, pointsMost, ownPoints: points, standInPoints: null};
+  return {...lab, earlierStage: withStages(earlier)};
 }
 
 export function madeGrade(submission: string, change: Partial<Grade> = {}): Grade {

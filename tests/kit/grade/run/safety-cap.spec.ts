@@ -87,9 +87,9 @@ describe('the cap in a lab with parts', () => {
   });
 
   it('is worked out from the tests that a student may see', () => {
-    const scenarios = lab.scenarios.map(one =>
-      (one.name === 'syncs' ? {...one, visibility: 'hidden' as const} : one));
-    const [seen] = feedbackOf(madeGrade('kim', {labs: [{...lab, scenarios}]})).labs;
+    const visibility = {...CAPPED.visibility, scenarios: {[`${lab.lab}-syncs`]: 'hidden'}} as const;
+    const labs = [labGrade(twoParts({isByPart: true}), {...CAPPED, visibility})];
+    const [seen] = feedbackOf(madeGrade('kim', {labs})).labs;
     expect(seen).to.deep.include({
       points: 16.3, pointsMost: 19,
       capped: {points: 18, atMost: 16.3, parts: [{part: 'a', points: 8, atMost: 6.3}]},

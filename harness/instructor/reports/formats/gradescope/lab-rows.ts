@@ -2,12 +2,14 @@
  * Splits a lab's points into rows for Gradescope, which shows points only beside a test.
  *
  * Gradescope reveals tests in stages. A passed test keeps its points, and step points and the
- * safety cap have rows of their own. If a later stage changes the cap, it gets a row for that.
+ * safety cap have rows of their own. If a later stage changes the cap, or which run counts, it
+ * gets a row for that.
  * Promises: the rows add up to the lab's points. Each row follows from the tests of its own stage
  * and of earlier ones.
  * Read next: ../groups.ts; ../../step-gains.ts.
  */
 import {counted} from '../../../../world/text-layout';
+import {STAGES} from '../../../points/earlier-stage';
 import {roundPoints, sumOf} from '../../../points/grade';
 import type {LabGrade} from '../../../points/grade';
 import type {Visibility} from '../../../points/policy';
@@ -16,13 +18,12 @@ import {explainLabPoints} from '../../remarks';
 import {listStepRows} from '../../step-gains';
 import {groupsOf} from '../groups';
 import type {ScenarioGroup} from '../groups';
+import {oneLine, plainText} from '../plain-text';
 import type {GradescopeTest} from './results';
-
-const STAGES: readonly Visibility[] = ['visible', 'after_due_date', 'after_published', 'hidden'];
 
 export interface LabRows {
   readonly groups: readonly ScenarioGroup[];
-  /** These rows are no tests: step points, the cap and rounding. */
+  /** These rows are no tests: step points, the cap, a change of run and rounding. */
   readonly others: readonly GradescopeTest[];
 }
 
@@ -46,6 +47,7 @@ export function splitIntoRows(lab: LabGrade): LabRows {
   for (const stage of listStages(lab)) {
     const gain = roundPoints(stage.shown.points - (stage.earlier?.points ?? 0));
     const rows = [...listStepTests(stage), ...listCapTests(stage)];
+    rows.push(...listOtherRunTests(stage, gain - sumOf(rows, 'score')));
     const ofTests = roundPoints(gain - sumOf(rows, 'score'));
     const groups = listNewGroups(stage, ofTests);
     const rest = roundPoints(ofTests - sumOf(groups, 'points'));
@@ -112,6 +114,30 @@ function listCapTests(stage: Stage): readonly GradescopeTest[] {
 
 function findCapCost(lab: LabGrade | undefined): number {
   return lab?.capped === undefined ? 0 : roundPoints(lab.capped.points - lab.capped.atMost);
+}
+
+/**
+ * Corrects the earlier rows if they show the other run, because Gradescope cannot take one back.
+ *
+ * @param gain is what the stage adds, without its step points and its cap.
+ */
+function listOtherRunTests(stage: Stage, gain: number): readonly GradescopeTest[] {
+  const {visibility, shown: {lab, scenarios}, earlier} = stage;
+  const changed = scenarios.filter(test => test.visibility !== visibility)
+    .filter((test, position) => test.verdict !== earlier!.scenarios[position]!.verdict);
+  if (changed.length === 0) return [];
+
+  const passed =
+    scenarios.filter(test => test.visibility === visibility && test.verdict === 'passed');
+  const points = roundPoints(gain - sumOf(passed, 'pointsMost'));
+  const reason = plainText([
+    'This lab ran twice: on your own earlier code, and on a correct version of that code.',
+    'The better run counts. With the later tests, that is not the run in the earlier rows.',
+    'This row has the difference, with any step points. These results count instead:',
+    ...changed.map(({verdict, title}) => `  ${verdict}: ${oneLine(title)}`),
+  ].join('\n'));
+  const name = `Lab ${lab} · the other run counts`;
+  return [makeRow(stage, 'stand-ins', {name, points, reason})];
 }
 
 function makeRoundingRow(stage: Stage, points: number): GradescopeTest {

@@ -6,6 +6,7 @@
 import type {Grade, LabGrade, ScenarioGrade} from '../../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import type {ReportContext} from '../../../../../harness/instructor/reports/formats/report-maker';
+import {withStages} from '../../run/made-grades';
 
 const ESCAPE = '\u001b';
 
@@ -54,11 +55,11 @@ export function lab(
 ): LabGrade {
   const sum = (key: 'points' | 'pointsMost'): number =>
     Math.round(scenarios.reduce((all, one) => all + one[key], 0) * 100) / 100;
-  return {
+  return withStages({
     lab: 5, name: 'election', title: 'Election', points: sum('points'),
     pointsMost: sum('pointsMost'), counted: 'own', ownPoints: sum('points'), standInPoints: null,
     scenarios, ...changes,
-  };
+  });
 }
 
 export function grade(labs: readonly LabGrade[], changes: Partial<Grade> = {}): Grade {

@@ -5,7 +5,8 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
-import {jsonFiles, jsonOf} from '../../../../../harness/instructor/reports/formats/json-files';
+import {jsonFiles, jsonOf, resultJson}
+  from '../../../../../harness/instructor/reports/formats/json-files';
 import {root} from '../../../../../harness/host/register.js';
 import {allLabs} from '../../../../../harness/scenario/labs';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
@@ -17,7 +18,7 @@ import type {Field} from './type-fields';
 /** The JSON result leaves these out, so that it still fits the schemas of earlier releases. */
 const ONLY_IN_FEEDBACK = [
   'quote', 'typeErrorQuote', 'card', 'recording', 'brokenEarlier', 'isRuleOnly', 'isLucky',
-  'isMasked', 'safetyCap', 'pointsOwed',
+  'isMasked', 'earlierStage', 'pointsOwed',
 ];
 /** These are fields of the grade itself. The result does have a lateness's `timeZone`. */
 const ONLY_ON_PAGES = ['accounts', 'timeZone'];
@@ -63,14 +64,14 @@ describe('the schema of a grade', () => {
 
   for (const [name, value] of Object.entries({PLAIN, REFUSED, WHOLE})) {
     it(`accepts a grade made by hand: ${name}`, () => {
-      expect(problemsOf(value)).to.deep.equal([]);
+      expect(problemsOf(JSON.parse(resultJson(value)))).to.deep.equal([]);
     });
   }
 
   it('accepts a field that a newer kit adds, at every level', () => {
     const hasFixedFields = (key: string, value: unknown): value is object =>
       typeof value === 'object' && value !== null && !Array.isArray(value) && key !== 'known';
-    const newer: unknown = JSON.parse(JSON.stringify(WHOLE), (key, value: unknown) =>
+    const newer: unknown = JSON.parse(resultJson(WHOLE), (key, value: unknown) =>
       (hasFixedFields(key, value) ? {...value, added: 'later'} : value));
     expect(problemsOf(newer)).to.have.length.above(5);
     expect(validatorFor(schema)(newer)).to.deep.equal([]);

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
 import {groupPage} from '../../../../../harness/instructor/reports/html/html-report';
 import {checksumOf} from '../../../../../harness/submission/checksum';
+import {withStages} from '../../run/made-grades';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, changeFailures, gradeFor} from './sample-class';
 import {sampleClass} from './sample-students';
@@ -90,7 +91,7 @@ describe('the page of a student', () => {
     const grade = gradeFor({submission: 'sly', labs: 7, mistakes: [MISTAKES.throws]});
     const labs = grade.labs.map(lab => ({...lab, scenarios: lab.scenarios.map((one, n) => ({
       ...one, visibility: n === 0 ? 'hidden' as const : 'visible' as const,
-    }))}));
+    }))})).map(withStages);
     const text = textOf(pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '');
     expect(text).to.include('and that run counts.').and.not.include('On the submitted versions');
   });
@@ -100,7 +101,7 @@ describe('the page of a student', () => {
     const labs = grade.labs.map(lab => ({...lab, scenarios: lab.scenarios.map(one => ({
       ...one, ...one.name === 'cut-off' ? {visibility: 'hidden' as const} : {},
       ...one.isHidden ? {text: 'the secret of tests/hidden', reveal: 'nothing' as const} : {},
-    }))}));
+    }))})).map(withStages);
     const told = {...grade, labs};
     const page = pagesOf([told]).get('feedback/sly.html') ?? '';
     expect(textOf(page)).to.include('What failed is not shown.')
