@@ -8,21 +8,16 @@
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
 import type {WatchedHost} from '../host/reach';
+import type {PlayedStory} from '../scenario/short-run';
 import {StoryPlayer} from '../stories/play-story';
 import type {Story} from '../stories/story';
 import type {Scene} from '../scenario/definition';
 import {judgedAs} from '../scenario/diagnosis';
 import type {SuspectStep} from '../scenario/diagnosis';
 import {functionToFix} from './fix-first';
-import type {Outcome} from '../scenario/outcome';
 import {scenarioOf} from '../scenario/played-story';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
-
-interface FailedStory {
-  readonly story: Story;
-  readonly outcome: Outcome;
-}
 
 /**
  * Undefined if no function is suspected, or if it ran in no step.
@@ -30,7 +25,7 @@ interface FailedStory {
  * @param suspect the function that is most likely wrong, if all failures of a lab have named one.
  */
 export async function suspectStepOf(
-  {story, outcome}: FailedStory, subject: Subject, suspect?: string,
+  {story, outcome}: PlayedStory, subject: Subject, suspect?: string,
 ): Promise<SuspectStep | undefined> {
   const host = new InProcessHost({reach: new Reach()});
   try {
@@ -44,7 +39,7 @@ export async function suspectStepOf(
 }
 
 async function suspectIn(
-  {story, outcome}: FailedStory, subject: Subject, host: WatchedHost,
+  {story, outcome}: PlayedStory, subject: Subject, host: WatchedHost,
 ): Promise<string | undefined> {
   const judged = judgedAs(scenarioOf(story, 'short'), outcome);
   const found = await functionToFix([judged], subject, {host});

@@ -7,6 +7,7 @@
  * claim give the same choice.
  * Read next: report/causal-steps.ts, which chooses the steps for the kit's own reports.
  */
+import {preferring} from '../diagnosis/values/deciding-calls';
 import type {Fact, FailureParts} from '../world/lab-failure';
 
 /** A cue is something that a claim may speak of, such as a read. */
@@ -107,11 +108,9 @@ function stepOf<Told extends ToldStep>(
 function lastOfOneBox<Told extends ToldStep>(
   shown: readonly Told[], named: ReadonlySet<string>,
 ): readonly Told[] {
-  const prefer = (all: readonly Told[], test: (step: Told) => boolean): readonly Told[] =>
-    all.some(test) ? all.filter(test) : all;
-  const changes = prefer(shown, ({isChange}) => isChange);
-  const ofNamed = prefer(changes, ({boxes}) => named.has(boxes[0] ?? ''));
-  const best = prefer(ofNamed, ({text}) => /\bapplie[ds] .*"/.test(text));
+  const changes = preferring(shown, ({isChange}) => isChange);
+  const ofNamed = preferring(changes, ({boxes}) => named.has(boxes[0] ?? ''));
+  const best = preferring(ofNamed, ({text}) => /\bapplie[ds] .*"/.test(text));
   const textsByBox = new Map<string | undefined, Map<string, Told>>();
   for (const step of best.toReversed()) {
     const byText = textsByBox.get(step.boxes[0]) ?? new Map<string, Told>();

@@ -6,6 +6,7 @@
  * field, and a damaged log is left out.
  * Read next: own-raft/server.ts; own-raft/contract.ts, which describes the fields.
  */
+import {isCount} from '../host/json';
 import {StateChanges} from './state-changes';
 
 /** The beginning of a command is enough to tell it from others. */
@@ -130,8 +131,4 @@ function readEntry(entry: unknown): ShownEntry | undefined {
   const texts = 'command' in fields ? [fields['command']] : values;
   const command = texts.find(value => typeof value === 'string');
   return {term, command: command?.slice(0, COMMAND_SHOWN) ?? null};
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
 }

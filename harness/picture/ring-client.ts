@@ -4,8 +4,9 @@
  * Read next: ring.ts.
  */
 import type {Content} from '../report/markup';
-import {classNames, element, tenths, textLine, tooltip} from './shapes';
+import {classNames, element, textLine, tooltip} from './shapes';
 import type {Point} from './shapes';
+import {drawArrowLine} from './steps';
 
 const BOX = {x: 2, y: 4, width: 54, height: 28};
 
@@ -36,17 +37,8 @@ export function drawClient(
   return element('g', {class: classNames('client', isConfirmed && 'confirmed')},
     tooltip(story),
     box,
-    isConfirmed ? drawArrow(end, start) : drawArrow(start, end),
+    isConfirmed ? drawArrowLine(end, start, 'request') : drawArrowLine(start, end, 'request'),
     textLine(isConfirmed ? `✓ ${text}` : text, {
       x: BOX.x + BOX.width + 6, y: centre.y, size: 14, width: 66, look: 'strong errand',
     }));
-}
-
-function drawArrow(from: Point, to: Point): Content {
-  const degrees = Math.atan2(to.y - from.y, to.x - from.x) * 180 / Math.PI;
-  const transform = `translate(${tenths(to.x)} ${tenths(to.y)}) rotate(${tenths(degrees)})`;
-  return [
-    element('line', {x1: from.x, y1: from.y, x2: to.x, y2: to.y}),
-    element('path', {d: 'M1 0l-9 -4.5v9z', transform}),
-  ];
 }

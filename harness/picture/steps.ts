@@ -18,6 +18,7 @@ import type {Cursor, DrawnFlight, RunEvent, Timeline} from './timeline';
 export const LINE_HEIGHT = 22;
 const TIPS = {
   arrived: 'M0 0l-7 -3.2v6.4z',
+  request: 'M1 0l-9 -4.5v9z',
   open: 'M0 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0',
   lost: 'M-4 -4l8 8m0 -8l-8 8',
 };
@@ -152,11 +153,11 @@ function drawArrow(
     drawArrowLine({x: x1, y: y1}, {x: x2, y: y2}, fate));
 }
 
-export function drawArrowLine(from: Point, to: Point, fate: keyof typeof TIPS): Content {
+export function drawArrowLine(from: Point, to: Point, tip: keyof typeof TIPS): Content {
   const degrees = tenths(Math.atan2(to.y - from.y, to.x - from.x) * 180 / Math.PI);
   const transform = `translate(${tenths(to.x)} ${tenths(to.y)}) rotate(${degrees})`;
   return [
     element('line', {x1: from.x, y1: from.y, x2: to.x, y2: to.y}),
-    element('path', {d: TIPS[fate], transform}),
+    element('path', {d: TIPS[tip], transform}),
   ];
 }

@@ -4,7 +4,7 @@
  * Promises: the field only explains failures, so a malformed part is left out and fails nothing.
  * Read next: wire.ts; host/reported-delays.ts.
  */
-import {isRecord} from '../host/json';
+import {isCount, isRecord} from '../host/json';
 import type {DelayEvent, DelayReport} from '../host/reported-delays';
 import {readStack} from './thrown-errors';
 
@@ -25,8 +25,4 @@ function readEvent(event: unknown): DelayEvent | undefined {
     of: of === 'start' || of === 'service' ? of : 'goroutine',
     stack: readStack(event['stack']),
   };
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
 }

@@ -249,6 +249,6 @@ export function standingLine(standing: Standing, askedStep?: number): string {
   return done.length === 0 ? `Begun: ${unit.heading}` : `${listSteps(done)} done.`;
 }
 
-function fitted(texts: readonly string[], look: Look, width = WIDTH): readonly string[] {
+export function fitted(texts: readonly string[], look: Look, width = WIDTH): readonly string[] {
   return texts.flatMap(text => wrap(tidy(text, look), width));
 }

@@ -3,9 +3,9 @@
  *
  * Read next: way-progress.ts; progress-lines.ts.
  */
-import {paintFor, tidy} from '../report/look';
+import {paintFor} from '../report/look';
 import type {Look} from '../report/look';
-import {wrap} from '../world/text-layout';
+import {fitted} from './progress-lines';
 import {listLastRun} from './standing';
 import type {Standing} from './standing';
 import {
@@ -14,8 +14,6 @@ import {
 } from './way-progress';
 import {LAST_LAB_OF_SHORT_WAY, WEAKNESSES_PAGE} from './ways';
 import type {WayName} from './ways';
-
-const WIDTH = 100;
 
 export interface WaySetting {
   readonly way: WayName;
@@ -89,8 +87,4 @@ function clusterLine(look: Look, {subjectOptions}: WaySetting): string {
 
 function clusterCommand(subjectOptions: readonly string[]): string {
   return ['npx flotilla cluster --lab', LAST_LAB_OF_SHORT_WAY, ...subjectOptions].join(' ');
-}
-
-function fitted(texts: readonly string[], look: Look): readonly string[] {
-  return texts.flatMap(text => wrap(tidy(text, look), WIDTH));
 }

@@ -20,7 +20,7 @@ import {makeTemporaryFolder} from '../system/temporary-folder';
 import {grouped, wrap} from '../world/text-layout';
 import {EXIT} from '../cli/exit-codes';
 import {Interrupts} from '../cli/interrupts';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 
 export interface CheckChosen {
   readonly subject: Subject;
@@ -55,7 +55,6 @@ export async function checkCluster(
 ): Promise<never> {
   optimizeLittle();
   const {subject, own, seed} = chosen;
-  const print = (text: string): unknown => process.stdout.write(`${text}\n`);
   const folder = makeTemporaryFolder('flotilla-check-');
   const interrupts = new Interrupts(() => undefined).listen();
   const interrupted = interrupts.first.then(() => 'interrupted' as const);

@@ -42,7 +42,7 @@ export interface ShortRunOptions extends CodeThatRuns {
 
 type Shortens = Pick<OwnStories<object>, 'withFewerServers'>;
 
-interface PlayedStory {
+export interface PlayedStory {
   readonly story: Story;
   readonly outcome: Outcome;
 }

@@ -100,10 +100,10 @@ function inputsOfCause(
     .flatMap(named => inputs.findLast(({sequence}) => sequence <= named) ?? []);
 }
 
-function preferring(
-  calls: readonly RecordedCall[], isBetter: (call: RecordedCall) => boolean,
-): readonly RecordedCall[] {
-  return calls.some(isBetter) ? calls.filter(isBetter) : calls;
+export function preferring<Item>(
+  items: readonly Item[], isBetter: (item: Item) => boolean,
+): readonly Item[] {
+  return items.some(isBetter) ? items.filter(isBetter) : items;
 }
 
 function pathOf({statements}: RecordedCall): string {

@@ -5,6 +5,7 @@
  * schema 5 keep the order of their runs, and only within one run does the time decide.
  * Read next: people/people.ts; points/late-days.ts, which says what counts.
  */
+import {groupedBy} from '../../system/grouped-by';
 import type {HandInTime} from './hand-in-times';
 import type {HandIn} from './hand-ins';
 import type {HandedIn} from '../points/late-days';
@@ -37,15 +38,12 @@ export function inOrder(
 ): readonly HandIn[] {
   if (new Set(handIns.map(({submission}) => submission)).size < 2) return handIns;
   const runOf = ({at = ''}: HandIn): number => begun.findLastIndex(one => one <= at);
-  const runs = new Map<number, Map<string, HandIn[]>>();
-  for (const handIn of handIns) {
-    const run = runs.get(runOf(handIn)) ?? new Map<string, HandIn[]>();
-    runs.set(runOf(handIn), run);
-    run.set(handIn.submission, [...run.get(handIn.submission) ?? [], handIn]);
-  }
-  return [...runs].sort(([a], [b]) => a - b).flatMap(([number, run]) => (number < 0
-    ? handIns.filter(handIn => runOf(handIn) === number)
-    : [...run.values()].sort(compareNewest).flat()));
+  const runs = [...groupedBy(handIns, runOf)].sort(([a], [b]) => a - b);
+  return runs.flatMap(([number, run]) => {
+    if (number < 0) return run;
+    const handInsBySubmission = groupedBy(run, ({submission}) => submission);
+    return [...handInsBySubmission.values()].sort(compareNewest).flat();
+  });
 }
 
 function compareNewest(one: readonly HandIn[], other: readonly HandIn[]): number {

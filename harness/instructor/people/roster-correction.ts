@@ -8,6 +8,7 @@
  * Read next: journal/merge.ts; ./lists/roster.ts.
  */
 import {definedFields} from '../../host/json';
+import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
@@ -112,11 +113,8 @@ function findNewest(all: readonly Owned[], lab: number): Owned | undefined {
 function datedAnew({submission, all, labs}: RosterLine, at: string): readonly SeenLine[] {
   const {students: _students, submittedAt, ...times} = statedOf(submission);
   const ofSingleLabs = Object.keys(times.submittedAtByLab ?? {}).map(Number);
-  const labsByNewest = new Map<Owned, number[]>();
-  for (const lab of new Set([...submittedAt === undefined ? [] : labs, ...ofSingleLabs])) {
-    const newest = findNewest(all, lab);
-    if (newest !== undefined) labsByNewest.set(newest, [...labsByNewest.get(newest) ?? [], lab]);
-  }
+  const datedLabs = new Set([...submittedAt === undefined ? [] : labs, ...ofSingleLabs]);
+  const labsByNewest = groupedBy(datedLabs, lab => findNewest(all, lab));
   return all.flatMap(owned => {
     const {handIn} = owned;
     const own = labsByNewest.get(owned);

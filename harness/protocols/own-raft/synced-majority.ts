@@ -6,15 +6,11 @@
  * Read next: outside-rules.ts.
  */
 import type {BoxId, Effect, Input, WireText} from '../../host/box';
+import type {Moment} from '../../world/calls';
 import type {Observer} from '../../world/observer';
 import {cut} from '../../world/text-layout';
 import type {World} from '../../world/world';
 import {broken} from '../raft/checks/failures';
-
-interface Moment {
-  readonly event: number;
-  readonly atMs: number;
-}
 
 export class SyncedMajority implements Observer {
   /** A command leaves this table when it is first applied. */

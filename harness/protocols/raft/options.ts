@@ -51,6 +51,6 @@ export function serviceOf({service, clients}: RaftOptions): 'kv' | undefined {
 }
 
 /** 'S1', 'S2' and so on. */
-export function boxNames(letter: 'S' | 'C', count = 0): readonly string[] {
+export function boxNames(letter: string, count = 0): readonly string[] {
   return Array.from({length: count}, (_, n) => `${letter}${n + 1}`);
 }

@@ -10,6 +10,7 @@ import type {Configuration, ShardsSettings} from '../../guests/shards/messages';
 import type {Json} from '../../host/json';
 import {wordsOf} from '../../scenario/language';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
+import {boxNames} from '../raft/options';
 import {AskedByHand} from './by-hand';
 import {GroupServers, serversInGroups, settingsOfServers} from './group-servers';
 import type {ServersByGroup} from './group-servers';
@@ -61,19 +62,19 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 };
 
 export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
-  notation, lasting: [REGISTER, ...named('G', BOXES_MOST)],
+  notation, lasting: [REGISTER, ...boxNames('G', BOXES_MOST)],
   calls: [
     {
-      method: 'changeTo', servers: named('M', BOXES_MOST),
+      method: 'changeTo', servers: boxNames('M', BOXES_MOST),
       example: '{"number":2,"shards":["G2"]}',
     },
-    {method: 'spread', servers: named('M', BOXES_MOST), example: '{"groups":["G1","G2"]}'},
-    {method: 'swap', servers: named('M', BOXES_MOST), example: '{"groups":["G1","G2"]}'},
+    {method: 'spread', servers: boxNames('M', BOXES_MOST), example: '{"groups":["G1","G2"]}'},
+    {method: 'swap', servers: boxNames('M', BOXES_MOST), example: '{"groups":["G1","G2"]}'},
     {
-      method: 'perform', servers: named('C', BOXES_MOST),
+      method: 'perform', servers: boxNames('C', BOXES_MOST),
       example: '{"operation":{"op":"get","key":"x"},"shard":0}',
     },
-    {method: 'ask', servers: named('C', BOXES_MOST), example: '{"group":"G2"}'},
+    {method: 'ask', servers: boxNames('C', BOXES_MOST), example: '{"group":"G2"}'},
   ],
   settingsOf: ({shards, isSearched = false, ...asked}, seed): ShardsSettings => ({
     first: shards === undefined ? null
@@ -139,7 +140,9 @@ function stageOfShards(
 }
 
 function boxesOf({groups = 2, movers = 1, clients = 1}: ShardsAsked): ShardsBoxes {
-  return {groups: named('G', groups), movers: named('M', movers), clients: named('C', clients)};
+  return {
+    groups: boxNames('G', groups), movers: boxNames('M', movers), clients: boxNames('C', clients),
+  };
 }
 
 function serversIn({serversEach = 0, ...asked}: ShardsAsked): ServersByGroup {
@@ -148,10 +151,6 @@ function serversIn({serversEach = 0, ...asked}: ShardsAsked): ServersByGroup {
 
 function firstOf(shards: string, {isVaried = false}: ShardsAsked, seed = 1): Configuration {
   return {number: isVaried ? scaleFor(seed).firstNumber : FIRST_NUMBER, shards: shards.split(' ')};
-}
-
-function named(letter: string, count: number): readonly string[] {
-  return Array.from({length: count}, (_, n) => `${letter}${n + 1}`);
 }
 
 export const {scenario, table} = wordsOf(protocol as Protocol<ShardsAsked, Verbs>);

@@ -24,7 +24,7 @@ import type {RunningGroups} from './running-groups';
 import {SHARDS} from './slots';
 import {firstUnwritten} from '../../scenario/modules-on-raft';
 import {nearestName} from '../../scenario/nearest-name';
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -142,7 +142,6 @@ function questionsIn({crashAfter}: GivenForMover): Pick<MoverOptions, 'crashAfte
 }
 
 async function lead(options: Omit<MoverOptions, 'tell'>, given: Given): Promise<void> {
-  const print = (text: string): unknown => process.stdout.write(`${text}\n`);
   const run = new MoverRun({...options, tell: print});
   try {
     const result = await run.run();

@@ -6,6 +6,7 @@
 import {ownSources} from '../../diagnosis/values/replay-values';
 import {valueText} from '../../diagnosis/values/value-text';
 import {InProcessHost} from '../../host/in-process-host';
+import {isRecord} from '../../host/json';
 import type {Guard} from '../../host/watchdog';
 import {TimelineRecorder} from '../../picture/timeline-recorder';
 import {readReplay, replayedScenario} from '../../runner/replayed-run';
@@ -141,10 +142,6 @@ function describeWrite({ran: {changed, result, statement}}: LoggedStatement): re
   if (changed !== undefined) return [`${changed.label} is now ${changed.text}`];
   if (statement.assigned === undefined || result === undefined) return [];
   return [`${statement.assigned} is now ${result}`];
-}
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Names lose their quotes: "S1" becomes S1. */

@@ -6,6 +6,7 @@
  * Read next: tutor/play/keyed-server.ts, which lets only the marker in; marking/edits/protocol.ts.
  */
 import {setTimeout as wait} from 'node:timers/promises';
+import {withoutPercents} from '../../../submission/intake/near-names';
 import {FolderInUse} from '../../../system/folder-lock';
 import {WrongUse} from '../../../system/wrong-use';
 import {errorAnswer, KeyedServer, leadTo} from '../../../tutor/play/keyed-server';
@@ -69,7 +70,7 @@ export class MarkingServer extends KeyedServer {
       }
       case MARKING_PATHS.changes:
         return jsonAnswer(listCodeChanges(this.live.source(), query.get('key') ?? ''));
-      default: return this.answerPage(decodePath(page), query.get('student'));
+      default: return this.answerPage(withoutPercents(page), query.get('student'));
     }
   }
 
@@ -134,15 +135,6 @@ function parseEdit(body: string): unknown {
     return JSON.parse(body);
   } catch {
     return undefined;
-  }
-}
-
-/** A malformed path stays as it is, and names no page. */
-function decodePath(page: string): string {
-  try {
-    return decodeURIComponent(page);
-  } catch {
-    return page;
   }
 }
 

@@ -3,6 +3,7 @@
  *
  * Read next: protocol.ts; save-edit.ts.
  */
+import {isRecord} from '../../../host/json';
 import type {Edit} from './protocol';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -13,7 +14,7 @@ const CHECKSUM = /^\w{0,64}$/;
 const ENTRY_ID = /^[\w.-]{1,64}$/;
 
 export function isEdit(request: unknown): request is Edit {
-  if (!isObject(request)) return false;
+  if (!isRecord(request)) return false;
   const {id, type, subject, seen} = request;
   if (!fits(id, EDIT_ID) || typeof subject !== 'string') return false;
   if (type === 'settle') return typeof request['choice'] === 'string';
@@ -25,13 +26,13 @@ export function isEdit(request: unknown): request is Edit {
 }
 
 function isSeen(seen: unknown): boolean {
-  if (!isObject(seen) || !hasValue(seen) || !fits(seen['checksum'], CHECKSUM)) return false;
+  if (!isRecord(seen) || !hasValue(seen) || !fits(seen['checksum'], CHECKSUM)) return false;
   const {acts} = seen;
   return Array.isArray(acts) && acts.every(id => typeof id === 'string');
 }
 
 function isAddress(address: unknown): boolean {
-  if (!isObject(address)) return false;
+  if (!isRecord(address)) return false;
   const {kind, name, file, line, id} = address;
   if (kind === 'adjustment') return id === undefined;
   if (kind === 'column') return id === undefined && typeof name === 'string';
@@ -47,8 +48,4 @@ function hasValue({value, reason = '', points = ''}: Fields): boolean {
 
 function fits(value: unknown, pattern: RegExp): boolean {
   return typeof value === 'string' && pattern.test(value);
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null;
 }

@@ -6,7 +6,6 @@
  */
 import {listedSections} from '../../people/listed-sections';
 import {settledPoints} from '../../points/grade';
-import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {oneLine} from '../../reports/formats/plain-text';
 import {listSheetMistakes} from '../sheet-mistakes';
 import {sortForMarking} from '../sheet-students';
@@ -35,7 +34,6 @@ export function describeLab(source: MarkingSource): LabMarking {
   const everybody = [...mistakes.map(({key}) => marked.ownerOfMistake(key)), ...owners];
   return {
     lab, pointsMax, columns, students, mistakes,
-    textLengthMax: STAFF_TEXT_LENGTH_MAX,
     unmarkedRule: rule.text,
     sections: [...new Set(students.flatMap(({sections}) => sections))],
     rubric: listItems(marked),

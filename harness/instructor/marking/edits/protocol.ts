@@ -26,7 +26,6 @@ export interface LabMarking {
   readonly lab: number;
   /** An adjustment lies between this and its negative. */
   readonly pointsMax: number;
-  readonly textLengthMax: number;
   readonly columns: readonly MarkedColumn[];
   /** One sentence that says who counts as unmarked in this lab. */
   readonly unmarkedRule: string;

@@ -9,16 +9,11 @@
 import {isPushed} from '../../grader/intake/submission';
 import type {Submission} from '../../grader/intake/submission';
 import type {CourseClock} from '../../points/course-clock';
-
-export interface AttemptTimes {
-  readonly submissions: readonly Submission[];
-  /** Facts about the times that an instructor should know, a line each. */
-  readonly notes: readonly string[];
-}
+import type {Timed} from '../../reports/formats/moodle-times';
 
 export function withAttemptTimes(
   submissions: readonly Submission[], clock: CourseClock | undefined,
-): AttemptTimes {
+): Timed {
   const dated = submissions.map(submission => {
     if (isPushed(submission)) return withMoments(submission, pushedAt => pushedAt);
     if (clock === undefined) return submission;

@@ -9,6 +9,7 @@ import type {ServerRow} from '../../../scenario/outcome';
 import type {AskedDifference, AskedOutcome, OwnQuestions} from '../../../scenario/own-questions';
 import {shortValue} from '../../../world/notation';
 import type {BoxView} from '../../../world/notation';
+import {listed} from '../checks/failures';
 import {storyActOf} from '../stories/raft-acts';
 import {RAFT_IDEAS} from './ideas';
 
@@ -53,8 +54,7 @@ function votesFor(
 
 function namesOf(servers: readonly string[]): string {
   if (servers.length === 0) return 'no other server';
-  return servers.length === 1 ? `${servers[0]} alone`
-    : `${servers.slice(0, -1).join(', ')} and ${servers.at(-1)}`;
+  return servers.length === 1 ? `${servers[0]} alone` : listed(servers);
 }
 
 /**
