@@ -28,6 +28,7 @@ import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import type {GradedTexts} from '../submission/checksum';
 import {packHandIn} from '../submission/hand-in-zip';
+import {statsOf} from '../system/folder-entries';
 import {rename} from '../system/held-files.js';
 import {testCommandHere} from '../system/npm-test';
 import {WrongUse} from '../system/wrong-use';
@@ -139,11 +140,9 @@ function describeLoadErrors(
 function zipFileNamed(out: string | undefined): string {
   if (out === undefined) return path.join(userFolder, 'hand-in.zip');
   const file = path.resolve(out);
-  const isFolder = (place: string): boolean => fs.existsSync(place) &&
-    fs.statSync(place).isDirectory();
-  if (isFolder(file)) return path.join(file, 'hand-in.zip');
+  if (statsOf(file)?.isDirectory()) return path.join(file, 'hand-in.zip');
   if (!/\.zip$/i.test(file)) throw new WrongUse(`--out takes a name with .zip, not "${out}"`);
-  if (isFolder(path.dirname(file))) return file;
+  if (statsOf(path.dirname(file))?.isDirectory()) return file;
   throw new WrongUse(`there is no folder "${path.dirname(out)}" to write the zip into`);
 }
 

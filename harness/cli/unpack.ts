@@ -23,6 +23,7 @@ import {takeZip} from '../submission/take-zip';
 import type {TakenZip} from '../submission/take-zip';
 import {zipHandIn} from '../submission/zip-format';
 import {BytesOnDisk} from '../system/bytes-on-disk';
+import {statsOf} from '../system/folder-entries';
 import {testCommandHere} from '../system/npm-test';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
@@ -84,7 +85,7 @@ function writeKeepingBackup(
 }
 
 async function readZip(file: string): Promise<TakenZip> {
-  if (fs.existsSync(file) && fs.statSync(file).isDirectory()) {
+  if (statsOf(file)?.isDirectory()) {
     throw new WrongUse(`"${file}" is no file but a folder. If a browser has unpacked your zip, ` +
       'zip that folder again, and name the new zip');
   }
@@ -106,7 +107,7 @@ function packBackup(folder: string, texts: ReadonlyMap<string, Buffer>): Uint8Ar
 }
 
 function isFile(file: string): boolean {
-  return fs.existsSync(file) && fs.statSync(file).isFile();
+  return statsOf(file)?.isFile() === true;
 }
 
 function saveBackup(folder: string, zip: Uint8Array): string {

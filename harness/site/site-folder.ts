@@ -8,6 +8,7 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import {statsOf} from '../system/folder-entries';
 import {rename} from '../system/held-files.js';
 import {removeFolder} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
@@ -24,9 +25,13 @@ type DigestsByFile = Record<string, readonly string[]>;
 export function checkSiteFolder(folder: string): void {
   const parent = path.dirname(path.resolve(folder));
   if (folder.trim() === '') throw new WrongUse('name a folder for the site, such as ../site');
-  if (!isFolder(parent)) throw new WrongUse(`there is no folder "${parent}" to put the site in`);
+  if (!statsOf(parent)?.isDirectory()) {
+    throw new WrongUse(`there is no folder "${parent}" to put the site in`);
+  }
   if (!fs.existsSync(folder)) return;
-  if (!isFolder(folder)) throw new WrongUse(`"${folder}" is a file: name a folder for the site`);
+  if (!statsOf(folder)?.isDirectory()) {
+    throw new WrongUse(`"${folder}" is a file: name a folder for the site`);
+  }
   const names = fs.readdirSync(folder);
   if (names.includes(RECORD_FILE) || names.every(name => HOST_FILES.test(name))) return;
   throw new WrongUse(`"${folder}" is neither empty nor a site of the kit: name a new folder`);
@@ -68,7 +73,7 @@ function readRecord(folder: string): DigestsByFile {
 }
 
 function hasDigest(file: string, digests: readonly string[]): boolean {
-  if (!fs.existsSync(file) || isFolder(file)) return false;
+  if (!fs.existsSync(file) || statsOf(file)?.isDirectory()) return false;
   return digests.includes(digestBytes(fs.readFileSync(file)));
 }
 
@@ -87,8 +92,4 @@ function writeWhole(file: string, content: string | Buffer): void {
   fs.mkdirSync(path.dirname(file), {recursive: true});
   fs.writeFileSync(`${file}.part`, content);
   rename(`${file}.part`, file);
-}
-
-function isFolder(place: string): boolean {
-  return fs.existsSync(place) && fs.statSync(place).isDirectory();
 }

@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Subject} from '../scenario/subject';
+import {statsOf} from '../system/folder-entries';
 import {
   GRADED_FOLDERS, isInWarmUp, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver,
   whyRefused,
@@ -104,14 +105,6 @@ function entriesBelow(top: string, inside: string): readonly Entry[] {
       const isGraded = GRADED_FOLDERS.has(`${name.toLowerCase()}/`);
       return [{...entry, name: `${name}/`}, ...isGraded ? entriesBelow(top, `${name}/`) : []];
     });
-}
-
-function statsOf(file: string): fs.Stats | undefined {
-  try {
-    return fs.statSync(file);
-  } catch {
-    return undefined;
-  }
 }
 
 /** On Windows and macOS 'Tests/Log.test.ts' runs as the lab's file, and the grader takes it too. */

@@ -19,7 +19,7 @@ export function listFolder(folder: string): readonly FolderEntry[] {
   for (const found of fs.readdirSync(folder, {withFileTypes: true})) {
     const {name} = found;
     if (isSideFile(name)) continue;
-    const target = found.isSymbolicLink() ? followLink(path.join(folder, name)) : found;
+    const target = found.isSymbolicLink() ? statsOf(path.join(folder, name)) : found;
     if (target?.isFile()) entries.push({name, isFile: () => true});
     if (target?.isDirectory() && !isTypeScriptSource(name)) {
       entries.push({name, isFile: () => false});
@@ -49,9 +49,10 @@ function leadsBack(folder: string, outer: readonly string[]): boolean {
   return outer.some(place => (fs.realpathSync(place) + path.sep).startsWith(target));
 }
 
-function followLink(link: string): fs.Stats | undefined {
+/** Follows links. Gives undefined if the place is missing or cannot be reached. */
+export function statsOf(place: string): fs.Stats | undefined {
   try {
-    return fs.statSync(link);
+    return fs.statSync(place);
   } catch {
     return undefined;
   }

@@ -7,12 +7,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {isFolder} from './held-files.js';
 import {WrongUse} from './wrong-use';
 
 /** @throws WrongUse if there is no such folder. */
 export function temporaryFolder(): string {
   const named = os.tmpdir();
-  if (fs.statSync(named, {throwIfNoEntry: false})?.isDirectory() !== true) {
+  if (!isFolder(named)) {
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
     throw new WrongUse(
       `there is no temporary folder "${named}": create it, or set ${variable} to another one`);

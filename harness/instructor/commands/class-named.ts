@@ -7,6 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isFolder} from '../../system/held-files.js';
 import {listTestUploads, strayIn, submissionsIn} from '../grader/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
 import {isNearCode} from '../../submission/intake/near-names';
@@ -78,9 +79,9 @@ export function submissionsNamed(
  * Loose files that nothing else explains keep the pattern, so that a mistake in it is reported.
  */
 export function fittingPattern(folder: string, pattern: string | undefined): string | undefined {
-  const isFolder = fs.statSync(folder, {throwIfNoEntry: false})?.isDirectory() === true;
-  return pattern !== undefined && isFolder && !submissionsIn(folder, pattern).some(isByPattern) &&
-    !strayIn(folder).some(isNearCode) ? undefined : pattern;
+  if (pattern === undefined || !isFolder(folder)) return pattern;
+  const fits = submissionsIn(folder, pattern).some(isByPattern) || strayIn(folder).some(isNearCode);
+  return fits ? pattern : undefined;
 }
 
 /** Files and folders that are nobody's, or that a platform may have named otherwise. */

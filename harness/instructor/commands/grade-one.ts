@@ -9,13 +9,11 @@
  * Read next: grade-one-setup.ts; reports/formats/formats.ts.
  */
 import fs from 'node:fs';
-import path from 'node:path';
 import type {Grade} from '../points/grade';
 import type {OneReport} from '../reports/formats/formats';
 import {oneLine, withoutCommands} from '../reports/formats/plain-text';
 import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
-import {CannotWrite} from '../journal/journal';
 import {NeedsOtherNode} from '../grader/engine/gap-watch';
 import {ControlFailed, explainToStudent} from '../grader/control-result';
 import {isPushed} from '../grader/intake/submission';
@@ -23,11 +21,11 @@ import {gradeSubmission} from '../grader/one-submission';
 import {NoDeno, sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
 import {tryLanguages} from '../grader/sandbox/language-trial';
-import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {EXIT} from '../../cli/exit-codes';
+import {writeWhole} from '../reports/report-writer';
 import {setUpOne} from './grade-one-setup';
 import type {GradeOneOptions, OneSetup} from './grade-one-setup';
 import {leave} from '../../cli/leave';
@@ -116,13 +114,7 @@ function withinTime(grading: Promise<Grade>, seconds: number | undefined): Promi
 
 /** Beside and renamed: no reader sees half a file. @throws CannotWrite */
 function write({text, stepOutput}: OneReport, file: string): void {
-  try {
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(`${file}.part`, text);
-    rename(`${file}.part`, file);
-  } catch (error) {
-    throw new CannotWrite(`cannot write ${file}`, error);
-  }
+  writeWhole(file, text);
   const outputs = process.env['GITHUB_OUTPUT'];
   if (stepOutput !== undefined && outputs !== undefined && outputs !== '') {
     fs.appendFileSync(outputs, stepOutput);

@@ -3,10 +3,10 @@
  *
  * Read next: docs/examples/clones-roster.sh, which calls it; grader/push-history.ts.
  */
-import fs from 'node:fs';
 import path from 'node:path';
 import {stringify} from 'csv-stringify/sync';
 import {allLabs} from '../../scenario/labs';
+import {isFolder} from '../../system/held-files.js';
 import {WrongUse} from '../../system/wrong-use';
 import {labFilesOf} from '../grader/engine/lab-files';
 import {isAsGiven} from '../grader/engine/untouched';
@@ -20,7 +20,7 @@ import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 
 export async function handInTimesCommand(clones: string, pushes: string): Promise<void> {
   const submissions = submissionsNamed(clones, path.resolve(clones), ONE_IN_A_FOLDER);
-  if (fs.statSync(pushes, {throwIfNoEntry: false})?.isDirectory() !== true) {
+  if (!isFolder(pushes)) {
     throw new WrongUse(`there is no folder "${pushes}" with pushes`);
   }
   const repositories = submissionsIn(path.resolve(pushes));

@@ -5,7 +5,8 @@
  */
 import {once} from 'node:events';
 import path from 'node:path';
-import {Worker} from 'node:worker_threads';
+import type {Worker} from 'node:worker_threads';
+import {startKitThread} from '../../system/kit-thread';
 import type {MarkedCode} from './marked-code';
 
 /** A submission to mark. */
@@ -73,11 +74,8 @@ export class MarkingThread {
 
 /** Waits until the thread has loaded the compiler, so that no submission pays for that time. */
 async function startThread(): Promise<Worker> {
-  const register = JSON.stringify(path.join(__dirname, '../../host/register.js'));
-  const body = JSON.stringify(path.join(__dirname, 'marking-thread-body.ts'));
-  const thread = new Worker(`require(${register}); require(${body});`, {
-    eval: true, resourceLimits: {maxOldGenerationSizeMb: HEAP_MB},
-  });
+  const body = path.join(__dirname, 'marking-thread-body.ts');
+  const thread = startKitThread(body, {resourceLimits: {maxOldGenerationSizeMb: HEAP_MB}});
   await once(thread, 'message');
   return thread;
 }

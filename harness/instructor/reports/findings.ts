@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {isRecord} from '../../host/json';
 import {writeSharedFile} from '../../system/cache-file.js';
+import {isFolder} from '../../system/held-files.js';
 import {removeNow} from '../../system/remove-folder.js';
 import {checksumOf} from '../../submission/checksum';
 import {withoutTellingNotes} from '../journal/doubts';
@@ -65,8 +66,8 @@ export class Findings {
 
   constructor(resultsFolder: string) {
     this.folder = path.join(resultsFolder, FINDINGS);
-    const isFolder = fs.statSync(this.folder, {throwIfNoEntry: false})?.isDirectory() === true;
-    const files = isFolder ? fs.readdirSync(this.folder).filter(name => FILE_NAME.test(name)) : [];
+    const names = isFolder(this.folder) ? fs.readdirSync(this.folder) : [];
+    const files = names.filter(name => FILE_NAME.test(name));
     for (const file of files.sort()) {
       const finding = readFinding(path.join(this.folder, file));
       if (finding === undefined) this.damaged.push(file);

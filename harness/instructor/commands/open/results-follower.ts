@@ -8,8 +8,9 @@
 import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import {Worker} from 'node:worker_threads';
+import type {Worker} from 'node:worker_threads';
 import {FolderInUse} from '../../../system/folder-lock';
+import {startKitThread} from '../../../system/kit-thread';
 import {conflictedCopies} from '../../course-folder/sharing';
 import {holdUploads, releaseUploads} from '../../reports/held-uploads';
 import {areReportsBehind} from '../../reports/report-stamp';
@@ -81,7 +82,7 @@ export class ResultsFollower {
   }
 
   private async writeInThread(folder: string): Promise<void> {
-    this.thread ??= startThread();
+    this.thread ??= startKitThread(path.join(__dirname, 'results-thread.ts'));
     this.thread.postMessage(folder);
     try {
       await once(this.thread, 'message', {signal: this.stopped.signal});
@@ -99,10 +100,4 @@ export class ResultsFollower {
     this.lastComplaint = message;
     this.tell(`The reports cannot be written: ${message}`);
   }
-}
-
-function startThread(): Worker {
-  const register = JSON.stringify(path.join(__dirname, '../../../host/register.js'));
-  const body = JSON.stringify(path.join(__dirname, 'results-thread.ts'));
-  return new Worker(`require(${register}); require(${body});`, {eval: true});
 }

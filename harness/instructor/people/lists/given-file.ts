@@ -5,7 +5,7 @@
  * the limit and no further.
  * Read next: table.ts and points/json-text.ts, which limit lines, cells and nesting.
  */
-import fs from 'node:fs';
+import {readAtMost} from '../../../system/named-file';
 import {ListMistake} from './list-mistake';
 
 const MEGABYTE = 1024 * 1024;
@@ -36,23 +36,4 @@ export function readGivenFile(file: string, kind: GivenKind): Buffer {
   }
   if (bytes !== undefined) return bytes;
   throw new UnreadableFile(file, `is too large: ${called} may have at most ${megabytes} MB`);
-}
-
-/** Returns undefined if the file has more bytes. */
-function readAtMost(file: string, limit: number): Buffer | undefined {
-  const descriptor = fs.openSync(file, 'r');
-  try {
-    if (fs.fstatSync(descriptor).size > limit) return undefined;
-    const chunk = Buffer.allocUnsafe(MEGABYTE);
-    const pieces: Buffer[] = [];
-    for (let total = 0; total <= limit;) {
-      const count = fs.readSync(descriptor, chunk);
-      if (count === 0) return Buffer.concat(pieces);
-      pieces.push(Buffer.from(chunk.subarray(0, count)));
-      total += count;
-    }
-    return undefined;
-  } finally {
-    fs.closeSync(descriptor);
-  }
 }
