@@ -31,7 +31,7 @@ const NOT_JUDGED = 'this test could not judge your code; your instructor has bee
 /**
  * For a reader who shows every test it is given: a page, a file. A lab with tests that may not be
  * seen is shown without them and without their points.
- * @param seen the tests that may be seen by now.
+ * @param seen the tests that may be seen by now: one stage, and all stages before it.
  */
 export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_END): Grade {
   const whole = revealed(grade, seen);

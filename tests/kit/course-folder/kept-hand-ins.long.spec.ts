@@ -242,8 +242,10 @@ describe('the hand-ins of a course', () => {
       clock.setSystemTime(Date.parse(dueOn(12)));
       await report();
       expect(cellsOf('s101')).to.deep.equal(['0', '20', '8,0,,8']);
-      expect(feedbackOf(gradeOf('s101'), new Set(['hidden'])).pointsMost).to.equal(10);
       expect(remarksOn(gradeOf('s101'))).to.include('Not handed in, and so 0 points: lab 2.');
+      trial.edit({visibility: {public: 'hidden'}});
+      await report();
+      expect(feedbackOf(gradeOf('s101')).pointsMost).to.equal(10);
     });
 
     it('are no 0 while the names of the hand-ins are hidden', async () => {
