@@ -7,9 +7,12 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
+import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
+import {fullNameKey} from '../people/identity-keys';
 import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
@@ -20,6 +23,8 @@ export interface PlatformUpload {
   readonly name: string;
   readonly files: readonly string[];
   readonly owners: readonly Person[];
+  /** The platform gives the answer to all other owners, but not to these. */
+  readonly partners?: readonly Person[];
   /** The digest of a team's files, if the journal has them under several names. */
   readonly copiedDigest?: string;
 }
@@ -47,17 +52,22 @@ function chooseUploadLabs(grades: ClassGrades): readonly number[] {
   return latest ?? grades.downloads.at(-1)?.labs ?? [];
 }
 
+type FoundUploads = Required<
+  Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'passedOver' | 'nameUnreached'>
+>;
+
 /** @param askedLabs defaults to the labs that were graded last. */
 export function findUploads(
   classGrades: ClassGrades, askedLabs: readonly number[] = chooseUploadLabs(classGrades),
-): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs'>> {
+): FoundUploads {
   const {grades, rowOf} = classGrades;
   const gradeByPerson = new Map(grades.flatMap(grade =>
     (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
   const uploads = new Map<string, readonly string[]>();
   const groupUploads: GroupUpload[] = [];
   const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
-  for (const upload of listNewestUploads(classGrades, askedLabs)) {
+  const newest = listNewestUploads(classGrades, askedLabs);
+  for (const upload of newest) {
     const {name, files, owners} = upload;
     const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
     const hasOutsider = owners.some(person => !gradeByPerson.has(person));
@@ -73,7 +83,22 @@ export function findUploads(
       uploads.set(first.submission, files);
     }
   }
-  return {uploads, groupUploads, uploadLabs};
+  const reached = new Set(newest.flatMap(({owners, partners = []}) =>
+    owners.filter(person => !partners.includes(person))));
+  const passedOver = new Set(newest.flatMap(({partners = []}) => partners)
+    .filter(person => !reached.has(person))
+    .flatMap(person => gradeByPerson.get(person)?.submission ?? []));
+  const nameUnreached = (grade: Grade): readonly string[] => {
+    const {teams} = classGrades.people;
+    const lab = Math.max(...uploadLabs);
+    if (!teams.isDeclared(lab) && !passedOver.has(grade.submission)) return [grade.submission];
+    return rowOf(grade)!.people.filter(person => !reached.has(person)).map(person => {
+      const name = person.student?.name ?? person.student?.id ?? grade.submission;
+      const team = teams.teamOf(person, lab);
+      return team !== undefined && team.members.length > 1 ? `${team.name} (${name})` : name;
+    });
+  };
+  return {uploads, groupUploads, uploadLabs, passedOver, nameUnreached};
 }
 
 /** An older download adds only the uploads of students whom no newer one has. */
@@ -116,8 +141,19 @@ function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly 
     const later = hasMoodleName([name]) && !ANONYMOUS.test(name)
       ? handIns.filter(({assignment}) => Math.max(...assignment) > Math.max(...labs)) : [];
     const owners = new Set([handIn, ...later].flatMap(own => people.ownersOf(own)));
-    return {name, files, owners: [...owners], digest: handIn.digest};
+    const partners = hasMoodleName([name]) ? listPartners(people, handIn) : [];
+    return {name, files, owners: [...owners], partners, digest: handIn.digest};
   });
+}
+
+/** A folder of an individual assignment is one student's, even if her work counts for a team. */
+function listPartners({parts}: People, handIn: HandIn): readonly Person[] {
+  const {owners, named, sighting} = parts.findLast(part => part.handIn === handIn)!;
+  const folderKey = fullNameKey(sighting.name ?? '');
+  const uploader =
+    named.find(({student}) => student?.name && fullNameKey(student.name) === folderKey);
+  const receivers = uploader === undefined ? named : [uploader];
+  return owners.filter(person => !receivers.includes(person));
 }
 
 /**

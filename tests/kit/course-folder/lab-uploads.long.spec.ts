@@ -124,6 +124,61 @@ describe('a lab\'s files for upload', () => {
     expect(readStatus()).to.include('have a personal part too');
   });
 
+  describe('for pairs in an individual assignment', () => {
+    beforeEach(() => {
+      const lines = [0, 1, 2].map(student => `${NAMES[student]},${emailOf(student)}`);
+      trial.write('course/students.csv', ['name,email', ...lines].join('\n'));
+      const writeTeam = (name: string, partner: number): string => trial.write(
+        `course/${name}.csv`, `email,team\n${emailOf(0)},${name}\n${emailOf(partner)},${name}\n`);
+      writeTeam('Red', 1);
+      writeTeam('Blue', 2);
+      trial.edit({teams: {1: 'Red.csv', 2: 'Red.csv', 3: 'Blue.csv'}});
+    });
+
+    const findNoPage = (text: string): string | undefined =>
+      /in this download: (.*?)(?:\. Send|$)/m.exec(text)?.[1];
+
+    it('lists the partner for mail, with one grade or two, in the lab\'s team', async () => {
+      await grade(1, undefined, [0]);
+      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
+      await adjust('1');
+      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
+      await grade(3, undefined, [2]);
+      expect(findNoPage(readStatus())).to.equal('Blue (Ada Lovelace)');
+    });
+
+    it('lists the partner again in the next lab, after a confirmation', async () => {
+      await grade(1, undefined, [0]);
+      const code = /in this download.*course confirm (\w{6})/.exec(readStatus())![1]!;
+      await printedBy(() => confirmItems(trial.open(), [code]));
+      expect(findNoPage(readStatus())).to.equal(undefined);
+      await grade(2, undefined, [0]);
+      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
+    });
+
+    it('lists the partner whom a roster names too', async () => {
+      trial.edit({teams: {}});
+      const lines = [0, 1].map(student => `${nameFolder(1, 0)},${emailOf(student)}`);
+      const roster = trial.write('roster.csv', ['file,email', ...lines].join('\n'));
+      trial.handIn(`dl/${nameFolder(1, 0)}`, 8);
+      await trial.grade(1, 'dl', {roster});
+      expect(findNoPage(readStatus())).to.equal('Ben Moog');
+    });
+
+    it('lists nobody if both have uploaded, or if the folder is the team\'s', async () => {
+      await grade(1);
+      expect(findNoPage(readStatus())).to.equal(undefined);
+      trial.handIn('group/Red_8_assignsubmission_file', 8);
+      await trial.grade(2, 'group');
+      expect(findNoPage(readStatus())).to.equal(undefined);
+    });
+
+    it('names no earlier team for a student who has missed the lab', async () => {
+      await grade(1);
+      expect(findNoPage(await grade(3, undefined, [0, 2]))).to.equal('Ben Moog');
+    });
+  });
+
   it('names each lab whose feedback a regrade has changed', async () => {
     for (const lab of [1, 2, 3]) await grade(lab);
     trial.corrections[1] = 1;

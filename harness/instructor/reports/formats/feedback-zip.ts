@@ -143,7 +143,8 @@ export function chooseAnswered(
   const held = uploads.filter(({members}) => members.some(member => member.held !== undefined));
   const answers = uploads.filter(upload => !held.includes(upload)).flatMap(planAnswer);
   const answered = listMembers(answers.map(({upload}) => upload));
-  const without = grades.filter(grade => !answered.has(grade));
+  const without = grades.filter(grade =>
+    !answered.has(grade) || context.passedOver?.has(grade.submission));
   const named = (pattern: RegExp): ReadonlySet<Grade> =>
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
@@ -172,12 +173,14 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
 
 function tellMatter(
   context: ReportContext, why: string, grades: readonly Grade[],
-  {words, ...rest}: MatterGist & {readonly words: CountedWords},
+  {words, shown, ...rest}: MatterGist & {readonly words: CountedWords; readonly shown?: string[]},
 ): void {
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
-  const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, isHarmless: true});
+  const names = grades.map(({submission}) => submission);
+  const write = (some: readonly string[]): string => `feedback.zip: ${why}: ${listed(some)}`;
+  context.tell(write(shown ?? names),
+    {...gist, ...rest, codedText: write(names), isHarmless: true});
 }
 
 /** Names the files to send. They stay out of a matter's text, because its code depends on that. */
@@ -194,11 +197,21 @@ function tellMissing(
     labs.some(({lab}) => context.uploadLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
   const waiting = grades.filter(hasLab);
-  const remedy = 'Send them their page, or grade a download that includes them. ' +
-    listPages(waiting, all);
-  tellMatter(context, why, waiting, {words: NO_PAGE, remedy});
+  const name = (grade: Grade): readonly string[] =>
+    context.nameUnreached?.(grade) ?? [grade.submission];
+  const hasPartners = waiting.some(({submission}) => context.passedOver?.has(submission));
+  const advice = hasPartners
+    ? 'Send them their page. In an individual assignment, Moodle gives it only to the uploader.'
+    : 'Send them their page, or grade a download that includes them.';
+  tellMatter(context, why, waiting, {
+    words: NO_PAGE,
+    remedy: `${advice} ${listPages(waiting, all)}`,
+    shown: waiting.flatMap(name),
+    // A confirmation holds for one lab, because partners need a mail in each.
+    facts: hasPartners ? [context.uploadLabs] : [],
+  });
   // A student who missed the lab has no page of it to wait for.
-  const missing = grades.filter(grade => !hasLab(grade)).map(({submission}) => submission);
+  const missing = grades.filter(grade => !hasLab(grade)).flatMap(name);
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
 }
 
