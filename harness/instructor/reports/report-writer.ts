@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {crc32} from 'node:zlib';
+import {statsOf} from '../../system/folder-entries';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {CannotWrite} from '../journal/journal';
@@ -120,7 +121,7 @@ function replaceFile(
     if (keepsEqual && haveSameBytes(beside, file)) removeFolder(beside);
     else onDisk(() => rename(beside, file));
   } catch (error) {
-    removeFolder(beside);
+    if (statsOf(beside)?.isFile() === true) removeFolder(beside);
     throw error;
   }
 }
