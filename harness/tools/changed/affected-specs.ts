@@ -2,8 +2,9 @@
  * Decides which spec files a changed file can affect, by the parts' declarations.
  *
  * A part's file affects the specs of that part, of the parts that need it, and of the makers'
- * tools, which test the whole kit. A file that belongs to no part affects every spec, except for a
- * page of the manual and a file of the kit's own tests.
+ * tools, which test the whole kit. Any file affects the specs that load it by imports. A file that
+ * belongs to no part affects every spec, except for a page of the manual and a file of the kit's
+ * own tests.
  * Read next: declared-links.ts; ../../parts/declaration.ts.
  */
 import path from 'node:path';
@@ -39,6 +40,7 @@ export class AffectedSpecs {
     if (isManualPage(file)) return choose('they check the manual');
     if (/\/(part|lab)\.ts$/.test(file)) return choose('it declares a part or a lab', () => true);
     const part = findPart(file);
+    if (part !== undefined && isOfKitTests) return choose('any spec may load it', () => true);
     if (part !== undefined) {
       return choose(`it belongs to the part ${part.name}`, spec => mayTest(spec, part));
     }
@@ -64,11 +66,11 @@ export class AffectedSpecs {
   }
 }
 
-/** Indexes the kit's own tests by each file that an import may mean, so a deleted one is found. */
+/** Indexes the importers by each file that an import may mean, so a deleted file has them too. */
 function indexImporters(): ReadonlyMap<KitPath, readonly KitPath[]> {
   const importersByFile = new Map<KitPath, KitPath[]>();
-  for (const importer of listKitFiles(KIT_TESTS)) {
-    for (const {specifier} of importedNames(importer)) {
+  for (const importer of ['harness', 'tests'].flatMap(listKitFiles)) {
+    for (const {specifier} of importedNames(importer).filter(name => !name.isTypeOnly)) {
       for (const file of listCandidateFiles(path.posix.join(importer, '..', specifier))) {
         importersByFile.set(file, [...importersByFile.get(file) ?? [], importer]);
       }
@@ -77,7 +79,7 @@ function indexImporters(): ReadonlyMap<KitPath, readonly KitPath[]> {
   return importersByFile;
 }
 
-/** An elective's part also has its lab's pages, tests and solutions. */
+/** An elective's part also has its lab's tests and solutions. */
 function findPart(file: KitPath): Part | undefined {
   const elective = allLabs().find(lab => placesOf(lab).some(place => liesIn(file, place)));
   return findOwner(file)?.part ?? allParts().find(({name}) => name === elective?.name);

@@ -18,15 +18,16 @@ interface Readers {
 export const KIT_TESTS = 'tests/kit';
 
 export const READERS: readonly Readers[] = [
-  {specs: ['house/pages.spec.ts', 'house/lint.long.spec.ts', 'parts'], reads: () => true},
+  {specs: ['house', 'parts'], reads: () => true},
   {
     specs: [
-      'compatibility/imports.long.spec.ts', 'compatibility/manual',
+      'compatibility/former-exports.spec.ts', 'compatibility/manual',
       'compatibility/releases.spec.ts', 'course-folder/first-term.long.spec.ts', 'grade/policy',
-      'grade/recipes', 'handout', 'house', 'install',
+      'grade/recipes', 'handout', 'install',
     ],
     reads: isManualPage,
   },
+  {specs: ['chapters'], reads: file => liesIn(file, 'harness/tools/figures')},
   {specs: ['mutants/mutants.long.spec.ts'], reads: file => file === 'docs/rules.md'},
 ];
 
@@ -37,15 +38,15 @@ export function isReadBy(file: KitPath, spec: KitPath): boolean {
 
 /** The students' pages do not count, because the kit itself reads them. */
 export function isManualPage(file: KitPath): boolean {
-  const isPage = /^(docs\/[^/]+|CHANGELOG|CONTRIBUTING|((harness|tests)\/(.*\/)?)?README)\.md$/;
+  const isPage = /^(docs\/.+|CHANGELOG|CONTRIBUTING|((harness|tests)\/(.*\/)?)?README)\.md$/;
   return isPage.test(file) && !allParts().some(({pages}) => pages?.includes(file));
 }
 
-/** Lists an elective's folders outside the harness. A core lab has none of its own. */
+/** Lists the folders of an elective's tests and solutions. All labs use those of a core lab. */
 export function placesOf(lab: Lab): readonly KitPath[] {
   if (lab.elective === undefined) return [];
   return [
-    ...['labs', 'tests', 'tests/hidden'].map(parent => `${parent}/${folderOf(lab)}`),
+    ...['tests', 'tests/hidden'].map(parent => `${parent}/${folderOf(lab)}`),
     ...['reference', 'skeleton'].map(home => `${home}/${lab.elective}`),
   ];
 }

@@ -28,6 +28,33 @@ const CHOICES = [
     left: 'go-labs/go-labs.long',
   },
   {
+    file: 'tests/hidden/9-paxos/gone.spec.ts',
+    chosen: ['protocols/paxos/schedules.long', 'mutants/mutants.long'],
+    left: 'go-labs/go-labs.long',
+  },
+  {
+    file: 'harness/tools/figures/pages/1-log.ts',
+    chosen: ['chapters/figures.long'],
+    left: 'site/frame.long',
+  },
+  {
+    file: 'harness/instructor/points/policy.ts',
+    chosen: ['cli/grade-one-setup'],
+    left: 'runtime/as-redis',
+  },
+  {file: 'CHANGELOG.md', chosen: ['compatibility/former-exports'], left: 'attacks/attacks.long'},
+  {file: 'harness/README.md', chosen: ['parts/parts'], left: 'attacks/attacks.long'},
+  {
+    file: 'tests/kit/runtime/as-redis.spec.ts',
+    chosen: ['runtime/as-redis', 'house/full-size-only', 'house/lint.long'],
+    left: 'runtime/supervision.long',
+  },
+  {
+    file: 'tests/kit/runtime/gone.spec.ts',
+    chosen: ['house/lint.long'],
+    left: 'runtime/supervision.long',
+  },
+  {
     file: 'docs/policy.md',
     chosen: ['house/pages', 'compatibility/manual/blocks.long', 'grade/policy/worked-example'],
     left: 'mutants/mutants.long',
@@ -65,6 +92,12 @@ describe('the specs that a change affects', () => {
     expect(affected.by('reference/paxos/paxos.ts').specs).to.include(paxos).and.not.include(core);
   });
 
+  it('have a spec that belongs to no part, because it may test any', () => {
+    const ownSpecs = ['tests/kit/our-course/rules.spec.ts'];
+    const effect = new AffectedSpecs(ownSpecs).by('harness/site/markdown.ts');
+    expect(effect.specs).to.deep.equal(ownSpecs);
+  });
+
   it('always have a changed spec itself', () => {
     const firstOfFolders = new Map(specs.map(spec => [spec.replace(/[^/]+$/, ''), spec]));
     for (const spec of firstOfFolders.values()) expect(affected.by(spec).specs).to.include(spec);
@@ -74,6 +107,7 @@ describe('the specs that a change affects', () => {
     const files = [
       'package.json', 'harness/site/part.ts', 'labs/9-paxos/lab.ts', 'reference/log.ts',
       'HANDOUT.md', 'docs/glossary.md', 'docs/examples/policy.json', 'new/a.txt',
+      'labs/9-paxos/chapter.md', 'tests/kit/mutants/9-paxos/acceptor.ts',
     ];
     for (const file of files) expect(affected.by(file).specs, file).to.deep.equal(specs);
   });

@@ -5,9 +5,9 @@
  * Read next: harness/protocols/paxos/paxos-rules.ts; mutants/9-paxos, for all others.
  */
 import {expect} from 'chai';
-import type {PaxosMessage} from '../../../harness/guests/paxos/contract';
-import {PaxosRules} from '../../../harness/protocols/paxos/paxos-rules';
-import {LabFailure} from '../../../harness/world/lab-failure';
+import type {PaxosMessage} from '../../../../harness/guests/paxos/contract';
+import {PaxosRules} from '../../../../harness/protocols/paxos/paxos-rules';
+import {LabFailure} from '../../../../harness/world/lab-failure';
 
 /** Three servers, of which the test says what they do. */
 class Run {

@@ -4,13 +4,13 @@
  * Read next: harness/protocols/paxos/searched-paxos.ts.
  */
 import {expect} from 'chai';
-import {endInWords} from '../../../harness/report/explore-words';
-import {InProcessHost} from '../../../harness/host/in-process-host';
-import {LabSearch} from '../../../harness/scenario/explored-lab';
-import {findLab} from '../../../harness/scenario/labs';
-import {registry} from '../../../harness/scenario/registry';
-import {findSubject} from '../../../harness/scenario/subject';
-import {bySize} from '../full-size';
+import {endInWords} from '../../../../harness/report/explore-words';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {LabSearch} from '../../../../harness/scenario/explored-lab';
+import {findLab} from '../../../../harness/scenario/labs';
+import {registry} from '../../../../harness/scenario/registry';
+import {findSubject} from '../../../../harness/scenario/subject';
+import {bySize} from '../../full-size';
 
 const SERVERS = bySize({usual: 2, full: 3});
 

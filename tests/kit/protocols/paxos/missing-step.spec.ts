@@ -4,8 +4,8 @@
  * Read next: harness/protocols/paxos/missing-step.ts.
  */
 import {expect} from 'chai';
-import type {PaxosMessage} from '../../../harness/guests/paxos/contract';
-import {Steps} from '../../../harness/protocols/paxos/missing-step';
+import type {PaxosMessage} from '../../../../harness/guests/paxos/contract';
+import {Steps} from '../../../../harness/protocols/paxos/missing-step';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 
