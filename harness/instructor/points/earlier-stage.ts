@@ -5,7 +5,8 @@
  * Does not: undo the choice of the files that stand-ins replace, which follows from all tests.
  * Read next: settle-lab.ts, which grades each stage; ../reports/feedback.ts.
  */
-import type {LabFound, ScenarioFound} from '../grader/found';
+import {labNumbered} from '../../scenario/labs';
+import type {BrokenLabFound, LabFound, ScenarioFound} from '../grader/found';
 import {visibilityOf} from './policy';
 import type {Policy, Visibility} from './policy';
 
@@ -33,5 +34,16 @@ export function withOnlyTests(found: LabFound, tests: readonly ScenarioFound[]):
   });
   const {former: _pointsOfAllTests, ...lab} = found;
   if (repeatedParts.size > 0) return {...lab, scenarios};
-  return {...lab, scenarios, standIns: 'not needed', brokenEarlier: []};
+  return {...lab, scenarios, standIns: 'not needed', brokenEarlier: listSharedBroken(found, tests)};
+}
+
+/** A broken lab can fail a test that is never repeated, if its part goes on in that lab's file. */
+function listSharedBroken(
+  {lab, brokenEarlier = []}: LabFound, tests: readonly ScenarioFound[],
+): readonly BrokenLabFound[] {
+  const failures = tests.filter(({verdict}) => verdict === 'failed');
+  const sharedFiles = (labNumbered(lab)?.parts ?? [])
+    .filter(({letter}) => failures.some(({part}) => part === letter))
+    .flatMap(({goesOnIn = []}) => goesOnIn);
+  return brokenEarlier.filter(({files}) => files.some(file => sharedFiles.includes(file)));
 }

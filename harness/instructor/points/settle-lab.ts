@@ -97,10 +97,11 @@ function gradeTests(found: LabFound, worth: number, scoring: Scoring): LabGrade 
   const gains = parts.flatMap(({better}) => better.stepGains)
     .map(gain => ({...gain, points: exactPoints(gain.points), kept: exactPoints(gain.kept)}));
   const fixFirst = isOwn ? found.fixFirst : stillToFix(found, tests);
+  const counted = isOwn ? 'own' : 'stand-ins';
   return {
     lab: found.lab, name: found.name, title: found.title,
     points: earnedIn(({better}) => better), pointsMost: worth,
-    counted: isOwn ? 'own' : 'stand-ins',
+    counted,
     ...definedFields({checksum: found.checksum, pastedCode: found.pastedCode}),
     ownPoints: earnedIn(({own}) => own),
     standInPoints: parts.every(({standIns}) => standIns === undefined)
@@ -109,11 +110,13 @@ function gradeTests(found: LabFound, worth: number, scoring: Scoring): LabGrade 
     ...broke.length === 0 ? {} : {safetyBroken: broke},
     ...gains.length > 0 && {stepGains: gains},
     ...definedFields({fixFirst, capped, brokenEarlier: nameBrokenLabs(found, policy)}),
-    ...definedFields({earlierStage: gradeEarlierStage(found, scoring)}),
+    ...definedFields({earlierStage: gradeEarlierStage(found, scoring, counted)}),
   };
 }
 
-function gradeEarlierStage(found: LabFound, scoring: Scoring): LabGrade | undefined {
+function gradeEarlierStage(
+  found: LabFound, scoring: Scoring, counted: LabGrade['counted'],
+): LabGrade | undefined {
   const {policy, shareOf, stepsByTest} = scoring;
   const later = listLastStage(found, policy);
   if (later.length === 0) return undefined;
@@ -127,8 +130,13 @@ function gradeEarlierStage(found: LabFound, scoring: Scoring): LabGrade | undefi
     [test, waitingParts.has(test.part) ? undefined : stepsByTest.get(tests[n]!)]));
   const worth = tests.reduce((sum, test) => sum + shareOf(test), 0);
   const grade = gradeTests(earlier, worth, {...scoring, stepsByTest: steps});
-  // The runs are not compared, because a later test may decide how far the own run has gone.
-  return {...grade, pointsMost: roundPoints(worth), ownPoints: grade.points, standInPoints: null};
+  return {
+    ...grade, pointsMost: roundPoints(worth),
+    // The runs are not compared, because a later test may decide how far the own run has gone.
+    ownPoints: grade.points, standInPoints: null,
+    // Schema 1 kept only the tests of the run that counts.
+    ...found.former !== undefined && {counted},
+  };
 }
 
 /** Schema 1 kept only the sum of one of its two runs, so it gets no step points. */

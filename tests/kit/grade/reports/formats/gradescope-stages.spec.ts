@@ -154,6 +154,25 @@ describe('Gradescope results with tests that are shown after the due date', () =
     expect(score).to.equal(7.33);
   });
 
+  it('name the broken lab that shares a file with a shown test that was not repeated', () => {
+    const brokenVotes = {...BROKEN_LOG, lab: 5, files: ['election.ts']};
+    const scenarios = [
+      foundScenario({...FAILED, name: 'compacts', part: 'b'}),
+      foundScenario({...CURED, name: 'restarts', part: 'b', isHidden: true}),
+    ];
+    const lab = labGrade(foundLab(7, 25, {
+      scenarios, isByPart: true, standIns: 'judged', brokenEarlier: [BROKEN_LOG, brokenVotes],
+    }), POLICY);
+    expect(lab.earlierStage!.brokenEarlier!.map(({name}) => name)).to.deep.equal(['1']);
+  });
+
+  it('keep the run that counts in a journal of schema 1, which has no other', () => {
+    const scenarios = [foundScenario({name: 'p'}), foundScenario({name: 'h', isHidden: true})];
+    const former = {pointsMost: 10, ownPoints: 2, standInPoints: 10};
+    const lab = labGrade(foundLab(6, 10, {scenarios, standIns: 'judged', former}), POLICY);
+    expect(lab.earlierStage!.counted).to.equal('stand-ins');
+  });
+
   it('say that the instructor has set the points, and why', () => {
     const overridden = {...gradeLab([PASSED], [PASSED]), override: {points: 4, why: 'an appeal'}};
     expect(resultsOf(overridden).output)
