@@ -46,17 +46,16 @@ function ignoreImportFault(matter: Matter): Matter {
 
 /** Staff may have settled these on the platform, where the kit cannot see it. */
 function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
-  return matters.flatMap(({facts = [], formerFacts = facts, codedText, ...matter}) => {
+  return matters.flatMap(({facts = [], formerFacts = facts, ...matter}) => {
     if (matter.code !== undefined) return matter;
-    const {labs, submissions = []} = matter;
-    const text = codedText ?? matter.text;
+    const {text, labs, submissions = []} = matter;
     const names = submissions.flat();
     const team = names.flatMap(submission => findTeam({submission, labs: labs ?? []}, grades));
     // The numbers in these texts are facts, but the names of rows are not.
     const words = names.reduce((rest, name) => rest.replace(name, ''), text);
     const code = doubtCode({
       kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
-      former: [...formerWords({...matter, text}), ...formerFacts],
+      former: [...formerWords(matter), ...formerFacts],
     }, listHolders(grades));
     return code === undefined ? [] : {...matter, code};
   });

@@ -15,6 +15,8 @@ export const REPLACED_WORKSHEET = 'These dates were ignored, because a later wor
 /** One row of a worksheet. All times are in ISO 8601. */
 export interface WorksheetEntry {
   readonly who: StudentReference;
+  /** Moodle's number for her. A group assignment has none, and kits up to 0.9.0 stored none. */
+  readonly participant?: string;
   /** The later of the student's extension and her own due date, if she has either. */
   readonly dueAt?: string;
   /** This time is only compared with the graded one. It never dates a submission. */
@@ -58,11 +60,17 @@ export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefin
 
 /** Such a record is left out, so that repeating a command takes back no later extension. */
 export function hasReplacedWorksheet(act: ActLine, history: readonly ActLine[]): boolean {
-  const record = worksheetIn(act);
+  const record = worksheetIn(withoutNumbers(act));
   const undone = undoneIds(history);
-  const acts = history.filter(({id}) => !undone.has(id));
+  const acts = history.filter(({id}) => !undone.has(id)).map(withoutNumbers);
   const wasGiven = acts.some(earlier => isDeepStrictEqual(worksheetIn(earlier), record));
   return record !== undefined && wasGiven && isNewWorksheet(record, acts);
+}
+
+function withoutNumbers(act: ActLine): ActLine {
+  if (!('worksheet' in act) || act.worksheet === undefined) return act;
+  const entries = act.worksheet.entries.map(({participant: _number, ...entry}) => entry);
+  return {...act, worksheet: {...act.worksheet, entries}};
 }
 
 /** Returns false if the newest record of each of its labs says the same already. */

@@ -7,24 +7,25 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
-import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
-import {fullNameKey} from '../people/identity-keys';
+import {platformNameIn} from '../people/identity-keys';
 import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
-import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
-import type {GroupUpload, ReportContext} from './formats/report-maker';
+import {identifyPeople} from '../points/confirmations';
+import {findMoodleEntries} from '../points/moodle-dates';
+import type {GroupUpload, Matter, ReportContext} from './formats/report-maker';
+import {asHarmless, listingMatter, offerConfirmation} from './matters';
 
 /** One submission in a download of Canvas or Moodle. */
 export interface PlatformUpload {
   readonly name: string;
   readonly files: readonly string[];
   readonly owners: readonly Person[];
-  /** The platform gives the answer to all other owners, but not to these. */
-  readonly partners?: readonly Person[];
+  /** Moodle may not give the page to these owners. */
+  readonly unsure?: readonly Person[];
   /** The digest of a team's files, if the journal has them under several names. */
   readonly copiedDigest?: string;
 }
@@ -35,6 +36,8 @@ interface StoredUpload extends PlatformUpload {
 
 /** The part of a name from Canvas that a team's copies share: the file's number and its name. */
 const CANVAS_FILE = /^(?:(?:LATE_)?anon_[A-Za-z0-9]+|.+?_\d+)_(\d{3,}_.+)$/s;
+
+const MAY_MISS_PARTNER = ['page may miss a partner', 'pages may miss a partner'] as const;
 
 /** Returns the labs of each grading, with the newest last. */
 export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
@@ -52,14 +55,10 @@ function chooseUploadLabs(grades: ClassGrades): readonly number[] {
   return latest ?? grades.downloads.at(-1)?.labs ?? [];
 }
 
-type FoundUploads = Required<
-  Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'passedOver' | 'nameUnreached'>
->;
-
 /** @param askedLabs defaults to the labs that were graded last. */
 export function findUploads(
   classGrades: ClassGrades, askedLabs: readonly number[] = chooseUploadLabs(classGrades),
-): FoundUploads {
+): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'partnerMatters'>> {
   const {grades, rowOf} = classGrades;
   const gradeByPerson = new Map(grades.flatMap(grade =>
     (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
@@ -67,12 +66,15 @@ export function findUploads(
   const groupUploads: GroupUpload[] = [];
   const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
   const newest = listNewestUploads(classGrades, askedLabs);
-  for (const upload of newest) {
-    const {name, files, owners} = upload;
+  const doubted: PlatformUpload[] = [];
+  for (const upload of addPartnerFolders(classGrades, newest, Math.max(...uploadLabs))) {
+    const {name, files, owners, unsure = []} = upload;
     const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
     const hasOutsider = owners.some(person => !gradeByPerson.has(person));
     const [first] = members;
     if (first === undefined) continue;
+    const isHeld = members.some(({held}) => held !== undefined);
+    if (!isHeld && unsure.some(person => gradeByPerson.has(person))) doubted.push(upload);
     // Partners who share a grade may each have uploaded, and each upload gets an answer.
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
       const commonLabs = uploadLabs
@@ -83,22 +85,54 @@ export function findUploads(
       uploads.set(first.submission, files);
     }
   }
-  const reached = new Set(newest.flatMap(({owners, partners = []}) =>
-    owners.filter(person => !partners.includes(person))));
-  const passedOver = new Set(newest.flatMap(({partners = []}) => partners)
-    .filter(person => !reached.has(person))
-    .flatMap(person => gradeByPerson.get(person)?.submission ?? []));
-  const nameUnreached = (grade: Grade): readonly string[] => {
-    const {teams} = classGrades.people;
-    const lab = Math.max(...uploadLabs);
-    if (!teams.isDeclared(lab) && !passedOver.has(grade.submission)) return [grade.submission];
-    return rowOf(grade)!.people.filter(person => !reached.has(person)).map(person => {
-      const name = person.student?.name ?? person.student?.id ?? grade.submission;
-      const team = teams.teamOf(person, lab);
-      return team !== undefined && team.members.length > 1 ? `${team.name} (${name})` : name;
-    });
-  };
-  return {uploads, groupUploads, uploadLabs, passedOver, nameUnreached};
+  const partnerMatters = doubtPartners(classGrades, doubted, uploadLabs);
+  return {uploads, groupUploads, uploadLabs, partnerMatters};
+}
+
+/** In an individual assignment, a partner gets the page only in a folder with her own number. */
+function addPartnerFolders(
+  {acts, people}: ClassGrades, uploads: readonly PlatformUpload[], lab: number,
+): readonly PlatformUpload[] {
+  const entries = findMoodleEntries(acts, people, lab);
+  const participants = new Set([...entries.values()].map(({participant}) => participant));
+  const answered = new Set(uploads.map(({name}) => platformNameIn(name)?.number));
+  const uploadsByOwner = groupedBy(uploads.flatMap(({owners}) => owners), person => person);
+  return uploads.map(upload => {
+    const {name = '', number} = platformNameIn(upload.name) ?? {};
+    const haveAllUploaded =
+      upload.owners.every(person => uploadsByOwner.get(person)!.length >= upload.owners.length);
+    if (number === undefined || haveAllUploaded) return upload;
+    const isTeamFolder = people.teams.findNamesakes(name, lab).length > 0;
+    const files = [...upload.files];
+    const unsure: Person[] = [];
+    for (const person of upload.owners) {
+      const {who, participant, submittedAt} = entries.get(person) ?? {};
+      if (participant === undefined) {
+        // A group's worksheet shows its submission in the row of each member.
+        if (submittedAt === undefined && !isTeamFolder) unsure.push(person);
+      } else if (who?.student === undefined || !participants.has(number)) {
+        unsure.push(person);
+      } else if (!answered.has(participant)) {
+        answered.add(participant);
+        files.push(`Participant_${participant}_assignsubmission_file`);
+      }
+    }
+    return {...upload, files, unsure};
+  });
+}
+
+function doubtPartners(
+  grades: ClassGrades, uploads: readonly PlatformUpload[], labs: readonly number[],
+): readonly Matter[] {
+  const what = 'feedback.zip: the kit cannot tell whether these pages reach the whole team';
+  const remedy = 'In an individual assignment, only the uploader gets hers. To reach all, run ' +
+    `course report ${labs.join()} --moodle worksheet.csv. Or mail the partners whom Moodle lists ` +
+    'with "No submission" the page that grades.csv names. A group assignment avoids this';
+  const items = uploads.map(({name}) => ({shown: name, labs}));
+  const people = identifyPeople([...new Set(uploads.flatMap(({unsure = []}) => unsure))], grades);
+  const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
+  return asHarmless(listingMatter(what, items, MAY_MISS_PARTNER, remedy))
+    .flatMap(matter => offerConfirmation(matter, doubt, grades));
 }
 
 /** An older download adds only the uploads of students whom no newer one has. */
@@ -141,19 +175,8 @@ function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly 
     const later = hasMoodleName([name]) && !ANONYMOUS.test(name)
       ? handIns.filter(({assignment}) => Math.max(...assignment) > Math.max(...labs)) : [];
     const owners = new Set([handIn, ...later].flatMap(own => people.ownersOf(own)));
-    const partners = hasMoodleName([name]) ? listPartners(people, handIn) : [];
-    return {name, files, owners: [...owners], partners, digest: handIn.digest};
+    return {name, files, owners: [...owners], digest: handIn.digest};
   });
-}
-
-/** A folder of an individual assignment is one student's, even if her work counts for a team. */
-function listPartners({parts}: People, handIn: HandIn): readonly Person[] {
-  const {owners, named, sighting} = parts.findLast(part => part.handIn === handIn)!;
-  const folderKey = fullNameKey(sighting.name ?? '');
-  const uploader =
-    named.find(({student}) => student?.name && fullNameKey(student.name) === folderKey);
-  const receivers = uploader === undefined ? named : [uploader];
-  return owners.filter(person => !receivers.includes(person));
 }
 
 /**

@@ -41,7 +41,17 @@ for (const {kind, name, file} of PLATFORMS) {
       const code = strToU8(`// 7\nconst a = ${lab};\nconst b = 2;\n`);
       trial.write(`lab${lab}/${file}`, file.endsWith('.zip') ? zipSync({'log.ts': code}) : code);
       const roster = trial.write('roster.csv', `file,id\n${name},s100\n${name},s101\n`);
-      await trial.grade(lab, `lab${lab}`, {roster, at: handedInOn(day)});
+      const worksheet = name === MOODLE_FOLDER ? {moodle: writeWorksheet(handedInOn(day))} : {};
+      await trial.grade(lab, `lab${lab}`, {roster, at: handedInOn(day), ...worksheet});
+    }
+
+    /** Only the worksheet tells the kit that a folder is a group's, and not one member's. */
+    function writeWorksheet(time: string): string {
+      return trial.write('worksheet.csv', [
+        'Identifier,Full name,ID number,Group,Status,Grade,Last modified (submission)',
+        `Participant 1,Ada Lovelace,s100,Team 1,Submitted for grading,,${time}`,
+        `Participant 2,Ben Moog,s101,Team 1,Submitted for grading,,${time}`,
+      ].join('\n'));
     }
 
     function readFeedback(): string {

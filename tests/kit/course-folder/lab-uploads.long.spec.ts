@@ -135,42 +135,141 @@ describe('a lab\'s files for upload', () => {
       trial.edit({teams: {1: 'Red.csv', 2: 'Red.csv', 3: 'Blue.csv'}});
     });
 
+    const NOTHING: WorksheetRow = {time: '-', status: 'No submission'};
+    const TO_BEN = 'Participant_101_assignsubmission_file';
+
     const findNoPage = (text: string): string | undefined =>
       /in this download: (.*?)(?:\. Send|$)/m.exec(text)?.[1];
+    const findUnsure = (): string | undefined =>
+      /cannot tell whether.*?: (.*?)\. In an/.exec(readStatus())?.[1];
 
-    it('lists the partner for mail, with one grade or two, in the lab\'s team', async () => {
-      await grade(1, undefined, [0]);
-      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
-      await adjust('1');
-      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
-      await grade(3, undefined, [2]);
-      expect(findNoPage(readStatus())).to.equal('Blue (Ada Lovelace)');
-    });
-
-    it('lists the partner again in the next lab, after a confirmation', async () => {
-      await grade(1, undefined, [0]);
-      const code = /in this download.*course confirm (\w{6})/.exec(readStatus())![1]!;
+    async function confirmUnsure(): Promise<void> {
+      const code = /cannot tell whether.*course confirm (\w{6})/.exec(readStatus())![1]!;
       await printedBy(() => confirmItems(trial.open(), [code]));
-      expect(findNoPage(readStatus())).to.equal(undefined);
-      await grade(2, undefined, [0]);
-      expect(findNoPage(readStatus())).to.equal('Red (Ben Moog)');
+    }
+
+    async function gradeByRoster(
+      folder: string, students: readonly number[], options: {readonly moodle?: string} = {},
+    ): Promise<void> {
+      const lines = students.map(student => `${folder},${emailOf(student)}`);
+      const roster = trial.write('roster.csv', ['file,email', ...lines].join('\n'));
+      trial.handIn(`dl/${folder}`, 8);
+      await trial.grade(1, 'dl', {roster, ...options});
+    }
+
+    /** Kits up to 0.9.0 stored a worksheet without its numbers. */
+    function dropParticipants(): void {
+      const journal = trial.read('results/journal.jsonl');
+      trial.write('course/results/journal.jsonl', journal.replace(/,"participant":"\d+"/g, ''));
+    }
+
+    it('gives the partner the page under his own number, in every later report', async () => {
+      expect(lastLine(await grade(1, writeWorksheet(1, [{}, NOTHING]), [0]))).to.include('Upload');
+      const zip = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+      expect(zip[`${TO_BEN}/feedback.html`])
+        .to.deep.equal(zip[`${nameFolder(1, 0)}/feedback.html`]);
+      expect(readStatus()).not.to.include('feedback.zip:');
+      await grade(3, writeWorksheet(3, [{}, NOTHING, NOTHING]), [0]);
+      expect(listAnswered())
+        .to.have.members([nameFolder(3, 0), 'Participant_302_assignsubmission_file']);
+      await report({labs: '1'});
+      expect(listAnswered()).to.have.members([nameFolder(1, 0), TO_BEN]);
     });
 
-    it('lists the partner whom a roster names too', async () => {
-      trial.edit({teams: {}});
-      const lines = [0, 1].map(student => `${nameFolder(1, 0)},${emailOf(student)}`);
-      const roster = trial.write('roster.csv', ['file,email', ...lines].join('\n'));
-      trial.handIn(`dl/${nameFolder(1, 0)}`, 8);
-      await trial.grade(1, 'dl', {roster});
-      expect(findNoPage(readStatus())).to.equal('Ben Moog');
+    it('adds no folder for a partner who has uploaded too', async () => {
+      await grade(1, writeWorksheet(1));
+      expect(listAnswered()).to.have.members([nameFolder(1, 0), nameFolder(1, 1)]);
+    });
+
+    it('takes no number from the worksheet of another assignment', async () => {
+      await grade(1, undefined, [0]);
+      await report({moodle: writeWorksheet(2, [{}, NOTHING]), anyway: true});
+      expect(listAnswered()).to.deep.equal([nameFolder(1, 0)]);
+      expect(findUnsure()).to.equal(nameFolder(1, 0));
+    });
+
+    it('lists a partner with a personal part once', async () => {
+      await grade(1, writeWorksheet(1, [NOTHING, {}]), [1]);
+      await adjust('1');
+      expect(readStatus().match(/feedback\.zip: .*/g)).to.have.length(1);
+      expect(readStatus()).to.match(/personal part too.*: Red \(Ada Lovelace\)\. The page is/);
+    });
+
+    it('says that it cannot tell without the worksheet, and how to reach all', async () => {
+      await grade(1, undefined, [0]);
+      expect(readStatus()).to.match(/cannot tell whether.*puts no grade in doubt/);
+      expect(findUnsure()).to.equal(nameFolder(1, 0));
+      expect(readStatus()).to.match(/course report 1 --moodle.*grades\.csv.*group assignment/);
+      expect(findNoPage(readStatus())).to.equal(undefined);
+      await report({moodle: writeWorksheet(1, [{}, NOTHING])});
+      expect(findUnsure()).to.equal(undefined);
+      expect(listAnswered()).to.include(TO_BEN);
+    });
+
+    it('leaves the item of a student who has mailed her work as it is', async () => {
+      const findItem = (): string => /no page for these.*/.exec(readStatus())![0];
+      await grade(1);
+      trial.handIn(`mail/${emailOf(2)}`, 5);
+      await trial.grade(1, 'mail');
+      const item = findItem();
+      await printedBy(() => undoInCourse(trial.open()));
+      await printedBy(() => undoInCourse(trial.open()));
+      await grade(1, undefined, [0]);
+      await trial.grade(1, 'mail');
+      expect(findItem()).to.equal(item);
+    });
+
+    it('keeps a confirmation when rows split, but only for its lab', async () => {
+      await grade(1, undefined, [0]);
+      await confirmUnsure();
+      await adjust('1');
+      expect(findUnsure()).to.equal(undefined);
+      await grade(2, undefined, [0]);
+      expect(findUnsure()).to.equal(nameFolder(2, 0));
+      await grade(3, undefined, [2]);
+      await report({labs: '1'});
+      expect(findUnsure()).to.equal(undefined);
+    });
+
+    it('does not take the uploader from the name of her folder', async () => {
+      const folder = 'Ada King_100_assignsubmission_file';
+      await gradeByRoster(folder, [0, 1]);
+      expect(findUnsure()).to.equal(folder);
+      await report({moodle: writeWorksheet(1, [{}, NOTHING]), anyway: true});
+      expect(listAnswered()).to.have.members([folder, TO_BEN]);
+    });
+
+    it('lists nobody of a group that the worksheet shows, and adds no folder', async () => {
+      const folder = 'Group A_100_assignsubmission_file';
+      const [header, ...rows] = fs.readFileSync(writeWorksheet(1), 'utf8').split('\n');
+      const lines = [`${header},Group`, ...rows.map(row => `${row},Group A`)];
+      await gradeByRoster(folder, [0], {moodle: trial.write('groups.csv', lines.join('\n'))});
+      expect(readStatus()).not.to.include('feedback.zip:');
+      expect(listAnswered()).to.deep.equal([folder]);
     });
 
     it('lists nobody if both have uploaded, or if the folder is the team\'s', async () => {
       await grade(1);
-      expect(findNoPage(readStatus())).to.equal(undefined);
+      expect(readStatus()).not.to.include('feedback.zip:');
       trial.handIn('group/Red_8_assignsubmission_file', 8);
       await trial.grade(2, 'group');
-      expect(findNoPage(readStatus())).to.equal(undefined);
+      expect(readStatus()).not.to.include('feedback.zip:');
+    });
+
+    it('takes the numbers from a worksheet that was stored without them', async () => {
+      await grade(1, writeWorksheet(1, [{}, NOTHING]), [0]);
+      dropParticipants();
+      expect(findUnsure()).to.equal(nameFolder(1, 0));
+      await report({moodle: writeWorksheet(1, [{}, NOTHING])});
+      expect(listAnswered()).to.include(TO_BEN);
+    });
+
+    it('still ignores such a worksheet once a later one has replaced it', async () => {
+      await grade(1, writeWorksheet(1, [{time: DAY_LATE}, NOTHING]), [0]);
+      await report({moodle: writeWorksheet(1, [{time: DAY_LATE, status: EXTENDED}, NOTHING])});
+      dropParticipants();
+      expect(await report({moodle: writeWorksheet(1, [{time: DAY_LATE}, NOTHING])}))
+        .to.include('a later worksheet has replaced them');
     });
 
     it('names no earlier team for a student who has missed the lab', async () => {

@@ -1,7 +1,7 @@
 /**
  * feedback.zip: the students' pages, named so that Canvas or Moodle gives each to its student.
  *
- * Moodle finds a student by the name of a folder in its own download. Canvas finds one by the whole
+ * Moodle finds a student by the participant's number in a folder's name. Canvas needs the whole
  * name of a file that the student handed in. It then shows the answer under that file's name, so
  * the answer is a file of the same kind: an archive with the page, or a TypeScript comment.
  * Promises: the same grades and names give the same bytes. The report names every student who gets
@@ -9,6 +9,7 @@
  * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
+import {groupedBy} from '../../../system/grouped-by';
 import {nameList} from '../../people/name-list';
 import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
@@ -143,8 +144,7 @@ export function chooseAnswered(
   const held = uploads.filter(({members}) => members.some(member => member.held !== undefined));
   const answers = uploads.filter(upload => !held.includes(upload)).flatMap(planAnswer);
   const answered = listMembers(answers.map(({upload}) => upload));
-  const without = grades.filter(grade =>
-    !answered.has(grade) || context.passedOver?.has(grade.submission));
+  const without = grades.filter(grade => !answered.has(grade));
   const named = (pattern: RegExp): ReadonlySet<Grade> =>
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
@@ -163,6 +163,7 @@ export function chooseAnswered(
     context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
       'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
   }
+  for (const {text, ...gist} of context.partnerMatters ?? []) context.tell(text, gist);
   tellPersonalParts(answers, all, context);
   return answers;
 }
@@ -173,14 +174,12 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
 
 function tellMatter(
   context: ReportContext, why: string, grades: readonly Grade[],
-  {words, shown, ...rest}: MatterGist & {readonly words: CountedWords; readonly shown?: string[]},
+  {words, ...rest}: MatterGist & {readonly words: CountedWords},
 ): void {
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
-  const names = grades.map(({submission}) => submission);
-  const write = (some: readonly string[]): string => `feedback.zip: ${why}: ${listed(some)}`;
-  context.tell(write(shown ?? names),
-    {...gist, ...rest, codedText: write(names), isHarmless: true});
+  const names = listed(grades.map(({submission}) => submission));
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, isHarmless: true});
 }
 
 /** Names the files to send. They stay out of a matter's text, because its code depends on that. */
@@ -197,28 +196,21 @@ function tellMissing(
     labs.some(({lab}) => context.uploadLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
   const waiting = grades.filter(hasLab);
-  const name = (grade: Grade): readonly string[] =>
-    context.nameUnreached?.(grade) ?? [grade.submission];
-  const hasPartners = waiting.some(({submission}) => context.passedOver?.has(submission));
-  const advice = hasPartners
-    ? 'Send them their page. In an individual assignment, Moodle gives it only to the uploader.'
-    : 'Send them their page, or grade a download that includes them.';
-  tellMatter(context, why, waiting, {
-    words: NO_PAGE,
-    remedy: `${advice} ${listPages(waiting, all)}`,
-    shown: waiting.flatMap(name),
-    // A confirmation holds for one lab, because partners need a mail in each.
-    facts: hasPartners ? [context.uploadLabs] : [],
-  });
+  const remedy = 'Send them their page, or grade a download that includes them. ' +
+    listPages(waiting, all);
+  tellMatter(context, why, waiting, {words: NO_PAGE, remedy});
   // A student who missed the lab has no page of it to wait for.
-  const missing = grades.filter(grade => !hasLab(grade)).flatMap(name);
+  const missing = grades.filter(grade => !hasLab(grade)).map(grade => {
+    const names = studentsOf(grade).flatMap(({name}) => name ?? []);
+    return names.join(', ') || grade.submission;
+  });
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
 }
 
 function tellPersonalParts(
   answers: readonly PlannedAnswer[], all: readonly Grade[], context: ReportContext,
 ): void {
-  const uploads = answers.map(({upload}) => upload);
+  const uploads = [...new Set(answers.map(({upload}) => upload))];
   const withOwnFile = listMembers(uploads.filter(({group}) => group === undefined));
   const parts = uploads
     .flatMap(({group}) => group ?? [])
@@ -235,10 +227,13 @@ function tellPersonalParts(
   });
 }
 
-function planAnswer(upload: Upload): PlannedAnswer | readonly [] {
+function planAnswer(upload: Upload): PlannedAnswer | readonly PlannedAnswer[] {
   const folders = upload.files.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
-  const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
-  if (folder !== undefined) return {upload, name: `${folder}/${PAGE}`, answering: barePage};
+  const foldersByOwner = groupedBy(folders, name => name.replace(/[a-z]+$/, ''));
+  const answers = [...foldersByOwner.values()]
+    .map(own => own.find(name => name.endsWith('_file')) ?? own[0]!)
+    .map(folder => ({upload, name: `${folder}/${PAGE}`, answering: barePage}));
+  if (answers.length > 0) return answers;
   const files = upload.files.filter(name => CANVAS.test(name));
   for (const [ending, answering] of KINDS) {
     const name = files.find(file => ending.test(file));

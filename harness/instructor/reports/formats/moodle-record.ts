@@ -52,15 +52,18 @@ export function recordWorksheet(
   const commonestDates = findCommonest(dueDates);
   const usualMs = Date.parse(commonestDates.at(-1) ?? '');
   const references = referToStudents(table, {submissions, ...definedFields({isKnown})});
+  const rows = moodleRows(table);
+  const hasGroups = rows.some(({group}) => group !== '');
   const entries = references.flatMap((who, row): WorksheetEntry[] => {
     if (who === undefined) return [];
     const {isLate, isDraft, isUnread} = statuses[row]!;
     const [extension, dueDate] = [extensions[row], dueDates[row]];
     const isOwnDate = Date.parse(dueDate ?? '') > usualMs;
     const dueAt = sortDates([extension, isOwnDate ? dueDate : '']).at(-1);
+    const participant = hasGroups ? undefined : rows[row]!.number || undefined;
     return [{
       who,
-      ...definedFields({dueAt, submittedAt: times[row] || undefined, isLate}),
+      ...definedFields({participant, dueAt, submittedAt: times[row] || undefined, isLate}),
       ...isDraft && {isDraft},
       ...(isUnread || extension === undefined || dueDate === undefined) && {isUnread: true},
     }];

@@ -31,10 +31,8 @@ export interface ReportContext {
   readonly uploads?: ReadonlyMap<string, readonly string[]>;
   /** The other uploads of those downloads, each of which belongs to more than one grade. */
   readonly groupUploads?: readonly GroupUpload[];
-  /** These submissions have a student who gets no page, because only her partner uploaded. */
-  readonly passedOver?: ReadonlySet<string>;
-  /** Names a grade's students whom no upload reaches, with their teams in the upload's lab. */
-  nameUnreached?(grade: Grade): readonly string[];
+  /** These are about teams whose page may reach only the member who uploaded. */
+  readonly partnerMatters?: readonly Matter[];
   readonly canvasWork?: CanvasWork;
   readonly rubric?: readonly UsedItem[];
   /** Questions to ask in person, by submission, if the instructor wants them. */
@@ -110,8 +108,6 @@ export interface Matter {
   readonly isHarmless?: true;
   /** Every command that changes a course prints its text, and does not only count it. */
   readonly isRepeated?: true;
-  /** The code is made from this in place of `text`, if that has other names than the rows'. */
-  readonly codedText?: string;
   /** A confirmation ends when these change, even if the text stays the same. */
   readonly facts?: readonly unknown[];
   /** Version 0.9.0 made the code from these instead. */
