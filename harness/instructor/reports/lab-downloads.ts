@@ -8,6 +8,8 @@
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import type {RunLine} from '../journal/journal';
+import {listWorksheets} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
 import {platformNameIn} from '../people/identity-keys';
 import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
@@ -24,6 +26,8 @@ export interface PlatformUpload {
   readonly name: string;
   readonly files: readonly string[];
   readonly owners: readonly Person[];
+  /** These owners have joined for a later lab, which matters only if the folder is a group's. */
+  readonly laterMembers?: readonly Person[];
   /** Moodle may not give the page to these owners. */
   readonly unsure?: readonly Person[];
   /** The digest of a team's files, if the journal has them under several names. */
@@ -74,7 +78,7 @@ export function findUploads(
     const [first] = members;
     if (first === undefined) continue;
     const isHeld = members.some(({held}) => held !== undefined);
-    if (!isHeld && unsure.some(person => gradeByPerson.has(person))) doubted.push(upload);
+    if (!isHeld && unsure.length > 0) doubted.push(upload);
     // Partners who share a grade may each have uploaded, and each upload gets an answer.
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
       const commonLabs = uploadLabs
@@ -91,34 +95,54 @@ export function findUploads(
 
 /** In an individual assignment, a partner gets the page only in a folder with her own number. */
 function addPartnerFolders(
-  {acts, people}: ClassGrades, uploads: readonly PlatformUpload[], lab: number,
+  grades: ClassGrades, uploads: readonly PlatformUpload[], lab: number,
 ): readonly PlatformUpload[] {
+  const {acts, people} = grades;
+  const inClass = new Set(grades.grades.flatMap(grade => grades.rowOf(grade)?.people ?? []));
   const entries = findMoodleEntries(acts, people, lab);
-  const participants = new Set([...entries.values()].map(({participant}) => participant));
+  const worksheets = listParticipants(grades, lab);
   const answered = new Set(uploads.map(({name}) => platformNameIn(name)?.number));
   const uploadsByOwner = groupedBy(uploads.flatMap(({owners}) => owners), person => person);
   return uploads.map(upload => {
     const {name = '', number} = platformNameIn(upload.name) ?? {};
+    if (number === undefined || people.teams.findNamesakes(name, lab).length > 0) return upload;
+    // Each assignment has other numbers, so a worksheet counts only if it has the uploader's.
+    const fitting = worksheets
+      .filter(numbers => upload.owners.some(person => numbers.get(person) === number));
+    const owners = upload.owners
+      .filter(person => fitting.length === 0 || !upload.laterMembers?.includes(person));
     const haveAllUploaded =
-      upload.owners.every(person => uploadsByOwner.get(person)!.length >= upload.owners.length);
-    if (number === undefined || haveAllUploaded) return upload;
-    const isTeamFolder = people.teams.findNamesakes(name, lab).length > 0;
+      owners.every(person => uploadsByOwner.get(person)!.length >= owners.length);
     const files = [...upload.files];
     const unsure: Person[] = [];
-    for (const person of upload.owners) {
-      const {who, participant, submittedAt} = entries.get(person) ?? {};
+    for (const person of owners.filter(owner => inClass.has(owner))) {
+      const participant = fitting.findLast(numbers => numbers.has(person))?.get(person);
       if (participant === undefined) {
-        // A group's worksheet shows its submission in the row of each member.
-        if (submittedAt === undefined && !isTeamFolder) unsure.push(person);
-      } else if (who?.student === undefined || !participants.has(number)) {
-        unsure.push(person);
+        if (!haveAllUploaded && !isInSubmission(entries.get(person))) unsure.push(person);
       } else if (!answered.has(participant)) {
         answered.add(participant);
         files.push(`Participant_${participant}_assignsubmission_file`);
       }
     }
-    return {...upload, files, unsure};
+    return {...upload, files, owners, unsure};
   });
+}
+
+/** Lists the students' numbers in each worksheet of a lab's assignment, the oldest first. */
+function listParticipants(
+  {acts, people}: ClassGrades, lab: number,
+): readonly ReadonlyMap<Person, string>[] {
+  return listWorksheets(acts, lab)
+    .filter(({labs}) => Math.max(...labs) === lab)
+    .map(({entries}) => new Map(entries.flatMap(({who, participant}) => {
+      if (participant === undefined || who.student === undefined) return [];
+      return people.find(who).map(person => [person, participant] as const);
+    })));
+}
+
+/** A group's worksheet has no numbers, and shows its submission in the row of each member. */
+function isInSubmission(entry: WorksheetEntry | undefined): boolean {
+  return entry?.participant === undefined && entry?.submittedAt !== undefined;
 }
 
 function doubtPartners(
@@ -126,8 +150,9 @@ function doubtPartners(
 ): readonly Matter[] {
   const what = 'feedback.zip: the kit cannot tell whether these pages reach the whole team';
   const remedy = 'In an individual assignment, only the uploader gets hers. To reach all, run ' +
-    `course report ${labs.join()} --moodle worksheet.csv. Or mail the partners whom Moodle lists ` +
-    'with "No submission" the page that grades.csv names. A group assignment avoids this';
+    `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has e-mails or ` +
+    'ids. Or mail the partners whom Moodle lists with "No submission" the page that grades.csv ' +
+    'names. A group assignment avoids this';
   const items = uploads.map(({name}) => ({shown: name, labs}));
   const people = identifyPeople([...new Set(uploads.flatMap(({unsure = []}) => unsure))], grades);
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
@@ -175,7 +200,8 @@ function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly 
     const later = hasMoodleName([name]) && !ANONYMOUS.test(name)
       ? handIns.filter(({assignment}) => Math.max(...assignment) > Math.max(...labs)) : [];
     const owners = new Set([handIn, ...later].flatMap(own => people.ownersOf(own)));
-    return {name, files, owners: [...owners], digest: handIn.digest};
+    const laterMembers = [...owners].filter(person => !people.ownersOf(handIn).includes(person));
+    return {name, files, owners: [...owners], laterMembers, digest: handIn.digest};
   });
 }
 

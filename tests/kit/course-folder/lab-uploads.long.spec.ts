@@ -188,6 +188,37 @@ describe('a lab\'s files for upload', () => {
       expect(findUnsure()).to.equal(nameFolder(1, 0));
     });
 
+    it('takes the numbers from the right worksheet after a wrong one', async () => {
+      await grade(2, writeWorksheet(1, [{}, {status: EXTENDED}]), [0]);
+      await report({moodle: writeWorksheet(2, [{}, NOTHING])});
+      expect(listAnswered())
+        .to.have.members([nameFolder(2, 0), 'Participant_201_assignsubmission_file']);
+    });
+
+    it('takes no number for a group whose id is that of another student', async () => {
+      const folder = 'Group A_102_assignsubmission_file';
+      await gradeByRoster(folder, [0, 1]);
+      await report({moodle: writeWorksheet(1, [NOTHING, NOTHING, NOTHING]), anyway: true});
+      expect(listAnswered()).to.deep.equal([folder]);
+    });
+
+    it('adds no folder for a partner who has left the class', async () => {
+      await gradeByRoster(nameFolder(1, 0), [0, 1], {moodle: writeWorksheet(1, [{}, NOTHING])});
+      trial.write('course/students.csv', `name,email\n${NAMES[0]},${emailOf(0)}`);
+      trial.edit({teams: {}});
+      await report({anyway: true});
+      expect(listAnswered()).to.deep.equal([nameFolder(1, 0)]);
+    });
+
+    it('adds none for a later partner, if one assignment serves two labs', async () => {
+      for (const lab of [1, 3]) {
+        trial.handIn(`lab${lab}/${nameFolder(1, 0)}`, 8, {version: `lab ${lab}`});
+        await trial.grade(lab, `lab${lab}`, {moodle: writeWorksheet(1, [{}, NOTHING, NOTHING])});
+      }
+      await report({labs: '1'});
+      expect(listAnswered()).to.have.members([nameFolder(1, 0), TO_BEN]);
+    });
+
     it('lists a partner with a personal part once', async () => {
       await grade(1, writeWorksheet(1, [NOTHING, {}]), [1]);
       await adjust('1');
