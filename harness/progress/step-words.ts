@@ -3,7 +3,6 @@
  *
  * Read next: progress-lines.ts; site/page/steps/step-notice.ts.
  */
-import {nameNumbers} from '../scenario/step-point-words';
 import {counted, wrap} from '../world/text-layout';
 import type {BrokenStep, Standing} from './standing';
 import {NO_STEP} from './units';
@@ -41,5 +40,6 @@ export function describeStepsLeftOpen({unit, stepsLeftOpen}: Standing): string {
 
 /** Returns 'Step 2 is' or 'Steps 2, 3 and 4 are'. */
 export function listSteps(numbers: readonly number[]): string {
-  return `${nameNumbers('Step', numbers)} ${numbers.length === 1 ? 'is' : 'are'}`;
+  if (numbers.length === 1) return `Step ${numbers[0]} is`;
+  return `Steps ${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)} are`;
 }
