@@ -105,10 +105,11 @@ function addPartnerFolders(
   const uploadsByOwner = groupedBy(uploads.flatMap(({owners}) => owners), person => person);
   return uploads.map(upload => {
     const {name = '', number} = platformNameIn(upload.name) ?? {};
-    if (number === undefined || people.teams.findNamesakes(name, lab).length > 0) return upload;
+    if (number === undefined) return upload;
     // Each assignment has other numbers, so a worksheet counts only if it has the uploader's.
     const fitting = worksheets
       .filter(numbers => upload.owners.some(person => numbers.get(person) === number));
+    if (fitting.length === 0 && people.teams.findNamesakes(name, lab).length > 0) return upload;
     const owners = upload.owners
       .filter(person => fitting.length === 0 || !upload.laterMembers?.includes(person));
     const haveAllUploaded =
@@ -150,9 +151,9 @@ function doubtPartners(
 ): readonly Matter[] {
   const what = 'feedback.zip: the kit cannot tell whether these pages reach the whole team';
   const remedy = 'In an individual assignment, only the uploader gets hers. To reach all, run ' +
-    `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has e-mails or ` +
-    'ids. Or mail the partners whom Moodle lists with "No submission" the page that grades.csv ' +
-    'names. A group assignment avoids this';
+    `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has the class ` +
+    'list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No submission" the ' +
+    'page that grades.csv names. A group assignment avoids this';
   const items = uploads.map(({name}) => ({shown: name, labs}));
   const people = identifyPeople([...new Set(uploads.flatMap(({unsure = []}) => unsure))], grades);
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};

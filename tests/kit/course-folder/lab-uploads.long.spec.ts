@@ -202,6 +202,13 @@ describe('a lab\'s files for upload', () => {
       expect(listAnswered()).to.deep.equal([folder]);
     });
 
+    it('reaches the partner in a team that is named after its uploader', async () => {
+      const lines = [0, 1].map(student => `${emailOf(student)},${NAMES[0]}`);
+      trial.write('course/Red.csv', ['email,team', ...lines].join('\n'));
+      await grade(1, writeWorksheet(1, [{}, NOTHING]), [0]);
+      expect(listAnswered()).to.have.members([nameFolder(1, 0), TO_BEN]);
+    });
+
     it('adds no folder for a partner who has left the class', async () => {
       await gradeByRoster(nameFolder(1, 0), [0, 1], {moodle: writeWorksheet(1, [{}, NOTHING])});
       trial.write('course/students.csv', `name,email\n${NAMES[0]},${emailOf(0)}`);
