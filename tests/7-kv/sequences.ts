@@ -9,7 +9,6 @@
 import type {Played} from '../../harness/guests/sequences/script';
 import {LabFailure} from '../../harness/scenario';
 import type {AnyScene} from '../../harness/scenario/definition';
-import {protectedBy} from '../../harness/scenario/protection';
 import type {FailureParts} from '../../harness/world/lab-failure';
 
 export interface Move<Model, Step> {
@@ -74,7 +73,7 @@ async function findFailing<Model, Step, Seen>(
       const played = results[position]!;
       const model = moves.at(-1)!.after;
       const failure = search.judge(model, played);
-      if (failure !== undefined && protectedBy(failure) === 'data') return {moves, failure};
+      if (failure !== undefined && risksData(failure)) return {moves, failure};
       if (failure !== undefined || played.thrown !== undefined) harmless ??= {moves, failure};
       if (!played.isComplete || moves.length > search.depth) continue;
       const nextMoves = search.events.flatMap(event => event(model) ?? [])
@@ -122,4 +121,11 @@ async function play<Model, Step, Seen>(
   await world.run(world.nowMs);
   world.crash(BOX);
   return JSON.parse(answer.value ?? '[]') as Played<Seen>[];
+}
+
+/** A passing run has no use for the table of rules, so it is loaded here. */
+function risksData(failure: FailureParts): boolean {
+  const {protectedBy} = require('../../harness/scenario/protection') as
+    typeof import('../../harness/scenario/protection');
+  return protectedBy(failure) === 'data';
 }
