@@ -5,7 +5,8 @@
  * hundreds; partial credit shows within a group. Top-level `score` is what counts after penalties,
  * and the tests add up to what was earned before. There is no leaderboard.
  * Promises: says no total while Gradescope itself hides it, which it does as soon as one test is
- * hidden. No text or row depends on a test that is shown later than it is.
+ * hidden. No text or row depends on a test that is shown later than it is, except that all tests
+ * decide which earlier labs and parts count as broken.
  * Everything is plain text, and fits: failures are told shorter when there are many.
  * Takes: what a student may be told of each test (../../feedback.ts), not the whole grade.
  * Read next: ../summary.ts; autograder-zip.ts, which makes this run on Gradescope.
