@@ -25,6 +25,7 @@ const VERSIONS = [
   {release: '2de50f70', archive: 'reference', folder: ''},
   {release: '837bfbce', archive: 'reference', folder: ''},
   {release: 'de28e06d', archive: 'reference', folder: ''},
+  {release: 'e1ceed97', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
