@@ -23,6 +23,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.7.0', []],
   ['0.8.0', []],
   ['0.9.0', []],
+  ['0.10.0', []],
 ]);
 
 const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;

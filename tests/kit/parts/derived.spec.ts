@@ -197,7 +197,7 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
-    const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', kitVersion()];
+    const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', kitVersion()];
     const exactVersions = (lab: number, name = 'late-vote'): string[] =>
       ['0.1.0', '0.2.0', '0.3.0', '0.4.0', ...since5, '9.0.0']
         .filter(version => replaysExactly({version, lab, name}));
