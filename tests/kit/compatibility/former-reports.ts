@@ -4,7 +4,7 @@
 import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Value, ValueRecord} from './kept-fields';
+import type {ValueRecord} from './kept-fields';
 
 /** The JSON files, by the name of the submission. */
 export function gradesIn(folder: string): ReadonlyMap<string, ValueRecord> {
@@ -31,16 +31,4 @@ export function cellsIn(folder: string): ValueRecord {
 export function without(record: ValueRecord, field: string): ValueRecord {
   const {[field]: _left, ...rest} = record;
   return rest;
-}
-
-/** Sentences that people read: each release may word them better. */
-const SENTENCES: ReadonlySet<string> = new Set(['title', 'reason', 'text']);
-
-/** The same, but that all that is known of a sentence is that it is there. */
-export function withoutWords(value: Value): Value {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return (value as readonly Value[]).map(withoutWords);
-  return Object.fromEntries(Object.entries(value).map(([field, inner]) => [
-    field, SENTENCES.has(field) && typeof inner === 'string' ? 'a sentence' : withoutWords(inner),
-  ]));
 }

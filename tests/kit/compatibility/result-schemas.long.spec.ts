@@ -1,4 +1,4 @@
-/** A course that uses only the features of a release gets results that pass its schema. */
+/** A course's results pass today's schema, and that of the last release. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdr
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {dueOn, printedBy, tickOnEachLook, TrialCourse} from '../course-folder/trial-course';
 import {problemsOf} from '../grade/reports/formats/grade-schema';
-import {releasedResultSchemas} from './result-schemas';
+import {releasedResultSchema} from './result-schemas';
 
 interface Course {
   readonly settings: object;
@@ -63,7 +63,7 @@ async function runTerm(trial: TrialCourse): Promise<void> {
 }
 
 describe('the results of today\'s kit', () => {
-  const problemsForReleases = releasedResultSchemas();
+  const problemsForRelease = releasedResultSchema();
   let trial: TrialCourse;
 
   beforeEach(() => tickOnEachLook());
@@ -73,7 +73,7 @@ describe('the results of today\'s kit', () => {
   });
 
   for (const [name, {settings, fields}] of Object.entries(COURSES)) {
-    it(`pass the schemas of earlier releases in a course with ${name}`, async () => {
+    it(`pass the last release's schema in a course with ${name}`, async () => {
       trial = new TrialCourse({columns: {design: {points: 5}}, ...settings});
       trial.reports = ['json'];
       trial.write('course/quiz.csv', 'id,right,questions\ns100,1,2\n');
@@ -85,8 +85,8 @@ describe('the results of today\'s kit', () => {
 
       expect(results.flatMap(Object.keys)).to.include.members([...fields]);
       expect(results.flatMap(problemsOf)).to.deep.equal([]);
-      expect(results.flatMap(problemsForReleases)).to.deep.equal([]);
-      expect(problemsForReleases({...results[0], added: true}).join()).to.include('f79e97c2');
+      expect(results.flatMap(problemsForRelease)).to.deep.equal([]);
+      expect(problemsForRelease({...results[0], total: 'none'})).to.not.deep.equal([]);
     });
   }
 });

@@ -41,7 +41,7 @@ describe('an untouched skeleton', () => {
   }
 });
 
-describe('the unit tests on the pages of each release', () => {
+describe('the unit tests on today\'s pages and those of the last release', () => {
   it('have nothing that similarity compares', async () => {
     const pages = (await manualFiles()).filter(({file}) => /^(labs\/|docs\/unit-tests)/.test(file));
     const examples = pages.flatMap(({file, text}) => findUnitExamples(file, text));

@@ -22,7 +22,7 @@ import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/instructor/r
 import {root} from '../../../harness/host/register.js';
 import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {releasedResultSchemas} from '../compatibility/result-schemas';
+import {releasedResultSchema} from '../compatibility/result-schemas';
 import {itAtFullSize} from '../full-size';
 import {problemsOf} from './reports/formats/grade-schema';
 
@@ -49,7 +49,7 @@ async function graded(submissions: readonly Submission[], options: Run): Promise
 }
 
 describe('the bundled class', () => {
-  const problemsForReleases = releasedResultSchemas();
+  const problemsForReleases = releasedResultSchema();
   let out = '';
   const grades = new Map<string, Grade>();
 

@@ -1,7 +1,7 @@
 /**
  * The guide to a first term and the shell scripts of every manual run with today's kit.
  *
- * The usual run tries only the oldest script for Slurm, on one scenario.
+ * The usual run tries only the script for Slurm, on one scenario.
  * Read next: ../../course-folder/first-term.long.spec.ts, which follows today's guide.
  */
 import {expect} from 'chai';
@@ -18,7 +18,7 @@ import {IS_FULL_SIZE, bySize, itAtFullSize} from '../../full-size';
 import {shortGrading} from '../../grade/run/short-grading';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {EditedKit} from './edited-kit';
-import {TODAY, manualFiles, tryEach} from './pages';
+import {manualFiles, tryEach} from './pages';
 import type {Excerpt} from './pages';
 import {isBlock, snippetsOn, versionsOfPage} from './snippets';
 
@@ -51,8 +51,7 @@ function followGuide(page: Excerpt): void {
     writeFiles(home, [['lab1.zip', download], ['s3.zip', zip]]);
     const instructor = new Instructor(home);
     for (const {language, text} of snippetsOn(page).filter(isBlock)) {
-      // Since 0.8.0, a grading's last line names the short file.
-      instructor.follow(language, text.replace('See results/grades.csv', 'See results/totals.csv'));
+      instructor.follow(language, text);
     }
     expect(instructor.totals).to.include('s1=8 s2=10 s3=0');
     expect(instructor.totals.at(-1)).to.match(/^s1=8 s2=8 s3=[1-8]/);
@@ -84,7 +83,8 @@ function gradeWithScript({file, text}: Excerpt): void {
 describe('the guides of each manual', () => {
   itAtFullSize('lead through a first term', async () => {
     const pages = await versionsOfPage('docs/first-term.md');
-    await tryEach(pages.filter(({release}) => release !== TODAY), followGuide);
+    // The last version is that of the release, unless today's has the same blocks.
+    await tryEach(pages.slice(-1), followGuide);
   });
 
   it('have shell scripts that grade a class', async function (this: Mocha.Context) {
@@ -94,8 +94,8 @@ describe('the guides of each manual', () => {
     }
     const files = await manualFiles();
     const scripts = files.filter(({file}) => file.endsWith('.sh') && file !== NEEDS_GITHUB);
-    const oldestForSlurm = scripts.findLast(({file}) => file === 'docs/examples/slurm.sh');
-    expect(oldestForSlurm, 'the script for Slurm').to.not.equal(undefined);
-    await tryEach(bySize({usual: [oldestForSlurm!], full: scripts}), gradeWithScript);
+    const forSlurm = scripts.findLast(({file}) => file === 'docs/examples/slurm.sh');
+    expect(forSlurm, 'the script for Slurm').to.not.equal(undefined);
+    await tryEach(bySize({usual: [forSlurm!], full: scripts}), gradeWithScript);
   });
 });

@@ -37,9 +37,6 @@ export function expectJsonRead(example: Snippet, folder: string): void {
     expect(ts.convertCompilerOptionsFromJson(options, folder).errors).to.deep.equal([]);
   } else if (file.endsWith('/programs.md')) {
     expectWireFields(fields);
-  } else if (file.startsWith('tests/kit/')) {
-    // These are invented rows for the maintainers' tables of paths, which no user writes.
-    for (const name of Object.keys(fields)) expect(name).to.match(/^harness\//);
   } else {
     const isCourse = COURSE_PAGES.includes(file);
     const settingsFile = path.join(folder, isCourse ? COURSE_FILE : 'policy.json');

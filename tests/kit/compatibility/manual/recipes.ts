@@ -71,24 +71,22 @@ function addScenario(kit: EditedKit, recipe: Excerpt): void {
 
 function addMutant(kit: EditedKit, recipe: Excerpt): void {
   const edit = {find: 'state.votedFor = self;', replace: ''};
-  // In the first release, each mutant has a file of its own.
-  const isAlone = codeIn(recipe).includes('find');
   const fields = namedFields(recipe, {
-    id: `'${ID}'`,
-    lab: '5',
-    file: '"election.ts"',
     mistake: '"does not vote for itself"',
     harms: '"data"',
-    edits: JSON.stringify([isAlone ? edit : Object.values(edit)]),
+    edits: JSON.stringify([Object.values(edit)]),
     caughtBy: '["random-three"]',
     says: '/vote/',
   });
-  const text = isAlone ? `export const mutant = {${fields}};` : `
+  const text = `
     import {mutantsOf} from '../mutants-of';
     export const mutants = mutantsOf(5, 'election.ts', {'${ID}': {${fields}}});`;
   kit.write('tests/kit/mutants/5-election/added.ts', text);
+  // mutant.ts also offers a file with one mutant.
+  kit.write('tests/kit/mutants/5-election/alone.ts', `export const mutant = {
+    ${fields}, id: '${ID}-alone', lab: 5, file: 'election.ts', edits: [${JSON.stringify(edit)}]};`);
   const command = findCode(recipe, /np[mx] .*<id>/).replace('<id>', ID);
-  expect(kit.type(command)).to.match(/\b[1-9] pass(ed|ing)/);
+  expect(kit.type(command)).to.match(/\b[1-9] pass(ed|ing)/).and.include(`${ID}-alone`);
 }
 
 function addFreedom(kit: EditedKit, recipe: Excerpt): void {
@@ -100,21 +98,20 @@ function addFreedom(kit: EditedKit, recipe: Excerpt): void {
   expect(kit.type(command)).to.match(new RegExp(`^\\| 1[^|]*\\| ${count} \\|`, 'm'));
 }
 
-/** The hint goes into the rule's row. A recipe that knows no rows puts it beside the check. */
 function addRule(kit: EditedKit, recipe: Excerpt): void {
   const hint = `Does ${ID} hold?`;
-  const rows = codeIn(recipe).find(text => text.startsWith('harness/rules/rows/'));
+  const rows = findCode(recipe, /^harness\/rules\/rows\//);
   kit.write(`${CHECKS}/added.ts`, `
     import type {RaftCheck} from '../cluster/raft-watch';
     import {refuse} from './failures';
     export const added: RaftCheck = {stateChanged({id, state}) {
       if (state.role !== 'leader') return;
       const why = {rule: '${ID}', source: '§5.2', text: 'The rule is invented.'};
-      refuse(id + ' leads — nobody may lead.', [], why, ${rows ? 'undefined' : `'${hint}'`});
+      refuse(id + ' leads — nobody may lead.', [], why);
     }};`);
   kit.replace(`${CHECKS}/index.ts`, /^import/m, 'import {added} from \'./added\';\n$&');
   kit.replace(`${CHECKS}/index.ts`, 'newTerm(),', '$& added,');
-  if (rows) kit.replace(rows, '_RULES = {', `$&'${ID}': {harm: 'data', hint: '${hint}'},`);
+  kit.replace(rows, '_RULES = {', `$&'${ID}': {harm: 'data', hint: '${hint}'},`);
   expect(kit.type('npm test -- election --id random-three --seed 1', {mustFail: true}))
     .to.include('nobody may lead').and.include(hint);
 }
