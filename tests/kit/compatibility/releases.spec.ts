@@ -1,10 +1,17 @@
 /** No release goes unrecorded, and `npm run fixtures` refuses wrong use. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {writeFiles} from '../submission/drawn-skeleton';
+import {filesBelow} from './archive';
 import {EXIT_LINES} from './exit-lines';
 import {RELEASES} from './fixtures';
+import {addRelease} from './make/release-list';
 import {commandNames, commandOfLine, programIn} from './taken-lines';
 
 const RELEASE_ROW = /^\| (\S+) \| (\S+) \| ([0-9a-f]{7,8}) \|$/gm;
@@ -38,6 +45,22 @@ describe('the record of releases', () => {
     const covered = EXIT_LINES.map(line => commandOfLine(line, names));
     const uncovered = names.filter(name => !covered.includes(name));
     expect(uncovered, 'add a line to exit-lines.ts').to.deep.equal([]);
+  });
+
+  it('replaces the programs of the release before, and keeps its data', () => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-releases-'));
+    try {
+      const kept = ['new/tests.tar.br', 'old/labs.json', 'old/solution.tar.br', 'old/tokens.json'];
+      const replaced = ['old/commands.json', 'old/manual.tar.br', 'old/tests.tar.br'];
+      writeFiles(folder, [...kept, ...replaced].map(file => [file, '']));
+      writeFiles(folder, [['releases.json', '["old"]']]);
+      addRelease(folder, 'new');
+      expect(filesBelow(folder)).to.have.members([...kept, 'releases.json']);
+      const releases = fs.readFileSync(path.join(folder, 'releases.json'), 'utf8');
+      expect(JSON.parse(releases)).to.deep.equal(['old', 'new']);
+    } finally {
+      removeFolder(folder);
+    }
   });
 
   for (const [words, message] of [

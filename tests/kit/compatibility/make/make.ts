@@ -9,7 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {WrongUse} from '../../../../harness/system/wrong-use';
 import {pack} from '../archive';
-import {RELEASES, RELEASES_FILE} from '../fixtures';
+import {FIXTURES, LAST_RELEASE, RELEASES} from '../fixtures';
 import {checkOut, findCommit} from './checkout';
 import {makeResults} from './class';
 import {makeClassWithRoster} from './class-with-roster';
@@ -21,10 +21,9 @@ import {writeExports} from './exports';
 import {copyManual} from './manual';
 import {declareRaft} from './raft-types';
 import {Release} from './release';
+import {PROGRAM_FILES, addRelease} from './release-list';
 import {makeTerms} from './terms';
 import {writeTokens} from './tokens';
-
-const FIXTURES = path.join(__dirname, '../fixtures');
 
 /** Each makes its fixtures, is called by name, and returns the folders that are to be packed. */
 const MAKERS = {
@@ -89,8 +88,8 @@ const MAKERS = {
   },
 };
 
-/** Every release has these. The others hold stored data, and are made when its format changes. */
-const USUAL_KINDS = ['tests', 'manual', 'solution', 'mutants', 'exports', 'raft', 'commands'];
+/** A new release gets these. The others hold stored data, and are made when its format changes. */
+const USUAL_KINDS = [...Object.keys(PROGRAM_FILES), 'solution', 'raft'];
 const HASH_LENGTH = 8;
 
 interface Options {
@@ -126,6 +125,9 @@ async function make(named: string, kinds: readonly string[], {checkout}: Options
   const name = RELEASES.find(known => commit.startsWith(known)) ?? commit.slice(0, HASH_LENGTH);
   const isNew = !RELEASES.includes(name);
   const wanted = isNew || kinds.length === 0 ? [...USUAL_KINDS, ...kinds] : kinds;
+  if (!isNew && name !== LAST_RELEASE && wanted.some(kind => Object.hasOwn(PROGRAM_FILES, kind))) {
+    throw new WrongUse(`only the last release keeps its programs, so name the data to make`);
+  }
   const work = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-fixtures-')));
   try {
     const release = new Release(path.resolve(checkout ?? path.join(work, 'checkout')));
@@ -136,7 +138,7 @@ async function make(named: string, kinds: readonly string[], {checkout}: Options
   } finally {
     fs.rmSync(work, {recursive: true, force: true});
   }
-  if (isNew) fs.writeFileSync(RELEASES_FILE, `${JSON.stringify([...RELEASES, name], null, 2)}\n`);
+  if (isNew) addRelease(FIXTURES, name);
   process.stdout.write(`The fixtures are in ${path.relative('.', path.join(FIXTURES, name))}.\n`);
   if (isNew) process.stdout.write(`Add ${name} to "Releases" in CHANGELOG.md, and commit both.\n`);
 }
@@ -155,7 +157,7 @@ async function runMakers(
 }
 
 new Command('npm run fixtures --')
-  .description('Record a release, so that every later kit is tested against it.')
+  .description('Record a release. Its programs replace those of the release before.')
   .argument('<commit>', 'the released commit')
   .argument('[kinds...]', `the fixtures to make (default: ${USUAL_KINDS.join(' ')})`)
   .option('--checkout <folder>', 'use this installed checkout of the commit')
