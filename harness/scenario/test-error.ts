@@ -14,6 +14,8 @@ export const ERROR_OF_TEST: RuleId = 'error-of-the-test';
 export const TEST_STOPPED: RuleId = 'test-runs-to-its-end';
 /** This finds the two messages below in a text that a worker of the grader has sent. */
 export const BROKEN_TEST = /The test itself failed in |\btests\/\S+ cannot be loaded: /;
+const REMEDY = 'Correct or remove the file. If it loaded before you updated the kit, read ' +
+  '"To upgrade" in the kit\'s CHANGELOG.md.';
 
 /** This captures the file and the line in '    at body (/kit/tests/1-log/a.spec.ts:12:5)'. */
 const FRAME = /^\s+at (?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d+\)?$/;
@@ -50,7 +52,8 @@ export function blameUnloadedTest(error: unknown, specFile: string): unknown {
   if (!isOfCourse && syscall !== undefined) return error;
   const owner = isOfCourse ? 'the course\'s' : 'the test file';
   const where = place === undefined || place === spec ? '' : `${place}: `;
-  return new WrongUse(`${owner} ${spec} cannot be loaded: ${where}${readProblem(error)}`);
+  const problem = `${where}${readProblem(error)}`.replace(/\.$/, '');
+  return new WrongUse(`${owner} ${spec} cannot be loaded: ${problem}. ${REMEDY}`);
 }
 
 /** Returns a path such as 'tests/1-log/a.ts', or undefined for a file of no lab and no course. */

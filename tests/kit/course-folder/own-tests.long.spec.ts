@@ -63,6 +63,15 @@ describe('a course with tests of its own', () => {
     });
   }
 
+  it('keeps its journal, and gets a remedy, if a test imports a removed file', async () => {
+    await grade();
+    const journal = trial.read('results/journal.jsonl');
+    trial.write(HIDDEN, 'import "flotilla/harness/former/first-call";');
+    expect(await grade())
+      .to.match(/^WrongUse: .*ours\.spec\.ts .*first-call.*Correct or remove.*$/);
+    expect(trial.read('results/journal.jsonl')).to.equal(journal);
+  });
+
   it('regrades nobody if the reference fails one, unless that is meant', async () => {
     await grade();
     const journal = trial.read('results/journal.jsonl');

@@ -74,7 +74,7 @@ function describeLoading(kit: () => EditedKit): void {
   for (const [file, find, replacement, problem] of [
     [SPEC, '{ours:', '{ourz:', 'ourz.ts'],
     [SPEC, /^/, 'import "#rafts";', '#rafts'],
-    [SPEC, /^/, 'import "../../harness/cli/explore-protocol";', 'was removed from the kit'],
+    [SPEC, /^/, 'import "../../harness/cli/explore-protocol";', '"To upgrade"'],
     [SPEC, /$/, 'lab(;', 'error TS'],
     [DIRECT, /$/, 'lab(;', 'ours.ts'],
   ] as const) {
