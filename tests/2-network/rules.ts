@@ -11,8 +11,7 @@ import type {Origin, RuleId} from '../../harness/world/lab-failure';
 export type Symptom = 'more' | 'fewer' | 'order' | 'other';
 
 export interface Rule {
-  /** Rules that were copied from the first releases have no id. */
-  readonly id?: RuleId;
+  readonly id: RuleId;
   /** The second half of a claim, behind the dash. */
   readonly rule: string;
   readonly why: string;
