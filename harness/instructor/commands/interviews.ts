@@ -3,10 +3,13 @@
  *
  * Read next: exams/ask-class.ts.
  */
+import crypto from 'node:crypto';
 import type {Grade} from '../points/grade';
 import {askClass} from '../exams/ask-class';
 import type {AskedAbout} from '../exams/ask-submission';
 import {planRun} from '../grader/sandbox-plan';
+import {DEFAULT_POLICY} from '../points/policy';
+import type {Policy} from '../points/policy';
 import type {Setup} from './grade-setup';
 
 /** Two minutes with a student are enough for them. */
@@ -23,7 +26,13 @@ export async function askForInterviews(
   const asked = submissions.filter(({name}) =>
     !refused.has(name) && only?.has(name) !== false);
   const all = await askClass(asked, {
-    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs, sandbox, policy,
+    count: QUESTIONS, secret: chooseSecret(policy), jobs, sandbox, policy,
   });
   return new Map(all.map(one => [one.submission, one]));
+}
+
+/** The default secret is in every kit, so a student could work out the questions from it. */
+function chooseSecret({hiddenSeeds: {secret}}: Policy): string {
+  const isKnown = secret === '' || secret === DEFAULT_POLICY.hiddenSeeds.secret;
+  return isKnown ? crypto.randomUUID() : secret;
 }
