@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import {computedOnce} from '../system/computed-once';
+import {decodeSavedText} from '../system/saved-text';
 import {isTestSource} from '../system/source-names';
 import {addRunCheck, failAfterRun, markAsLate, readRawStack} from './run-guard';
 import type {RunCheck, RunProblem} from './run-guard';
@@ -192,7 +193,7 @@ export function isGivenSpec(file: string): boolean {
 }
 
 function usesNodeTest({file, hasTests}: TestFile): boolean {
-  const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : '';
+  const text = fs.existsSync(file) ? decodeSavedText(fs.readFileSync(file)) : '';
   return (hasTests ? IMPORTS_NODES_IT : MENTIONS_NODE_TEST).test(text.replace(COMMENT_LINES, ''));
 }
 

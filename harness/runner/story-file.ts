@@ -9,7 +9,7 @@ import {output} from '../report/output';
 import type {TraceFiles} from '../report/output';
 import {UnreadableStory, writeStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
-import {decodeSavedText} from '../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
 
 const ENDING = '.story';
@@ -45,5 +45,7 @@ export function readSavedFile(file: string): string {
   const places = [path.resolve(file), path.resolve(output.folder, file)]
     .flatMap(named => [named, `${named}.txt`]);
   const found = places.find(fileSystem.exists) ?? places.at(-1)!;
-  return decodeSavedText(fileSystem.readNamed?.(found, file) ?? fileSystem.readBytes(found));
+  const text = decodeSavedText(fileSystem.readNamed?.(found, file) ?? fileSystem.readBytes(found));
+  if (hasZeroBytes(text)) throw new WrongUse(`${file} ${ZERO_BYTES_ADVICE}`);
+  return text;
 }

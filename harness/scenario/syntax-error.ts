@@ -6,6 +6,7 @@
  * so the terminal, the site and the grader say the same.
  * Read next: unmatched-brackets.ts; broken-file.ts, which makes a failure of this.
  */
+import {hasZeroBytes} from '../system/saved-text';
 import {outlineSource} from './source-outline';
 import type {Mark, Outline, Span} from './source-outline';
 import {foreignSyntaxHint} from './type-error-hint';
@@ -46,6 +47,10 @@ const HINTS_BY_MESSAGE: readonly (readonly [message: RegExp, hint: string])[] = 
 ];
 const GENERAL_HINT = 'TypeScript stopped reading here. The mistake is usually at this place, or ' +
   'just before it.';
+const ZERO_BYTES_SLIP: Slip = {
+  line: 1, finding: 'it has zero bytes, like UTF-16 without a byte order mark',
+  hint: 'Save the file as UTF-8.',
+};
 
 /** An open comment or string hides brackets, so those are looked for first. */
 const FINDERS: readonly SlipFinder[] = [
@@ -54,6 +59,7 @@ const FINDERS: readonly SlipFinder[] = [
 ];
 
 export function explainSyntaxError(text: string, error: CompilerError): Slip {
+  if (hasZeroBytes(text)) return ZERO_BYTES_SLIP;
   const lines = text.replace(/^\uFEFF/, '').split(LINE_BREAK);
   if (error.column !== undefined) {
     const source = {error, lines, outline: outlineSource(lines.join('\n'))};

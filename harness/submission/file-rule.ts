@@ -7,6 +7,7 @@
  */
 import {Buffer} from '../host/surroundings';
 import {absentFiles, allLabs, warmUp} from '../scenario/labs';
+import {decodeSavedText, isUtf8} from '../system/saved-text';
 import {isProgramSource} from '../system/source-names';
 import {splitPath, whyNameIsUngraded} from './names-and-sizes';
 import type {GradedNames} from './names-and-sizes';
@@ -54,10 +55,5 @@ export function whyPassedOver(name: string): string | undefined {
 
 /** Converts a file to the UTF-8 that is graded. A file that is UTF-8 already keeps its bytes. */
 export function gradedText(saved: Buffer): Buffer {
-  const mayBeUtf16 = saved.subarray(0, 2).includes(0);
-  const isUtf8 = Buffer.from(saved.toString()).equals(saved);
-  if (isUtf8 && !mayBeUtf16) return saved;
-  // Every test run loads this file, and none of them converts a text.
-  const savedText = require('../system/saved-text') as typeof import('../system/saved-text');
-  return Buffer.from(savedText.decodeSavedText(saved));
+  return isUtf8(saved) ? saved : Buffer.from(decodeSavedText(saved));
 }

@@ -1,27 +1,64 @@
 /**
- * Decodes a text file in whichever encoding an editor or a shell has saved it.
+ * Turns the bytes of a file into text, as an editor, a spreadsheet or a shell has saved them.
  *
- * Promises: reads UTF-8, UTF-16 in both byte orders, and Windows-1252. A byte order mark is
- * optional, and is dropped.
- * Read next: windows-text.ts.
+ * Promises: a byte order mark or valid UTF-8 decides, and anything else is Windows-1252. Valid
+ * UTF-8 loads no library.
+ * Read next: instructor/people/lists/list-text.ts, which also writes a file back.
  */
-import {windowsText} from './windows-text';
+type EncodingLibrary = typeof import('@exodus/bytes/encoding-lite.js');
 
-export function decodeSavedText(bytes: Buffer): string {
-  return decode(bytes).replace(/^\uFEFF/, '');
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
+
+export interface SavedText {
+  /** It lacks the byte order mark. */
+  readonly text: string;
+  readonly encoding: Encoding;
+  readonly hasMark: boolean;
 }
 
-/** UTF-16 without a mark is recognised by the zero byte in its first character, which is ASCII. */
-function decode(bytes: Buffer): string {
-  const [first, second] = bytes;
-  const pairs = bytes.subarray(0, bytes.length - bytes.length % 2);
-  if ((first === 0xff && second === 0xfe) || second === 0) return pairs.toString('utf16le');
-  if ((first === 0xfe && second === 0xff) || first === 0) {
-    const copy = Uint8Array.prototype.slice.call(pairs) as Buffer;
-    return copy.swap16().toString('utf16le');
+export const BYTE_ORDER_MARK = '\uFEFF';
+
+/** This follows the name of a file for which `hasZeroBytes` holds. */
+export const ZERO_BYTES_ADVICE =
+  'has zero bytes, like UTF-16 without a byte order mark: save it as UTF-8';
+
+export function readSavedText(bytes: Buffer): SavedText {
+  if (isUtf8(bytes)) return splitOffMark(bytes.toString(), 'utf-8');
+  const encoding = loadLibrary().getBOMEncoding(bytes) ?? 'windows-1252';
+  return splitOffMark(decodeAs(encoding, bytes), encoding);
+}
+
+function splitOffMark(whole: string, encoding: Encoding): SavedText {
+  const hasMark = whole.startsWith(BYTE_ORDER_MARK);
+  return {text: hasMark ? whole.slice(1) : whole, encoding, hasMark};
+}
+
+export function decodeSavedText(bytes: Buffer): string {
+  return readSavedText(bytes).text;
+}
+
+/** UTF-16 without a mark passes for another encoding, with a zero beside each ASCII letter. */
+export function hasZeroBytes(text: string): boolean {
+  return text.includes('\0');
+}
+
+/** The site's worker has no `isUtf8` in its `buffer`. */
+export function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    new TextDecoder('utf-8', {fatal: true}).decode(bytes);
+    return true;
+  } catch {
+    return false;
   }
-  const text = bytes.toString('utf8');
-  // One damaged character does not make a file with UTF-8 arrows a Windows-1252 file.
-  const hasUtf8 = /[^\x00-\x7f\uFFFD]/.test(text);
-  return text.includes('\uFFFD') && !hasUtf8 ? windowsText(bytes) : text;
+}
+
+/** A byte order mark stays in the text. */
+export function decodeAs(encoding: Encoding, bytes: Uint8Array): string {
+  const library = loadLibrary();
+  return new library.TextDecoder(encoding, {ignoreBOM: true}).decode(bytes);
+}
+
+/** The `TextDecoder` of some versions of Node.js takes Windows-1252 for Latin-1, and loses a Ž. */
+function loadLibrary(): EncodingLibrary {
+  return require('@exodus/bytes/encoding-lite.js') as EncodingLibrary;
 }

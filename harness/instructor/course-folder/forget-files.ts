@@ -78,7 +78,9 @@ export async function filesMentioning(
     const stats = fs.statSync(place);
     const texts = !stats.isFile() ? [] : ZIP.test(place) ? await namesInZip(place)
       : stats.size > SEARCHED_BYTES_MAX ? [] : [decodeSavedText(fs.readFileSync(place))];
-    if (student.isMentionedIn([path.basename(place), ...texts].join('\n'))) found.push(place);
+    // Zero bytes would hide a name in UTF-16 without a byte order mark.
+    const searched = [path.basename(place), ...texts].join('\n').replaceAll('\0', '');
+    if (student.isMentionedIn(searched)) found.push(place);
   }
   return found.map(file => path.relative(folder, file));
 }

@@ -13,7 +13,7 @@ import type {KitPath} from '../../parts/declaration';
 import {existsInKit} from '../../parts/kit-files';
 import {allLabs, folderOf, warmUp} from '../../scenario/labs';
 import {listFilesDeep} from '../../system/folder-entries';
-import {decodeSavedText} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
 import {writeFilesInto} from '../../system/write-files';
 import {WrongUse} from '../../system/wrong-use';
 import {BOOK_FOLDER} from './book/book-pages';
@@ -120,7 +120,9 @@ export function readPageIn(folder: string, file: KitPath): Buffer | undefined {
   if (!fs.statSync(place, {throwIfNoEntry: false})?.isFile()) return undefined;
   const bytes = fs.readFileSync(place);
   if (!file.endsWith('.md')) return bytes;
-  return Buffer.from(decodeSavedText(bytes).replace(/\r\n?/g, '\n').replace(/(?<=[^\n])$/, '\n'));
+  const text = decodeSavedText(bytes);
+  if (hasZeroBytes(text)) throw new WrongUse(`${place} ${ZERO_BYTES_ADVICE}`);
+  return Buffer.from(text.replace(/\r\n?/g, '\n').replace(/(?<=[^\n])$/, '\n'));
 }
 
 function refuseBrokenPage(file: KitPath, page: string, sources: PageSources): void {

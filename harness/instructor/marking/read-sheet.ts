@@ -5,7 +5,8 @@
  * nothing about its cells. Anything that is filled in and not read is listed.
  * Read next: sheet-changes.ts, which finds the cells that have changed.
  */
-import {isAscii, isUtf8} from 'node:buffer';
+import {isAscii} from 'node:buffer';
+import {readSavedText} from '../../system/saved-text';
 import {WrongUse} from '../../system/wrong-use';
 import {isTextCell} from '../journal/acts';
 import type {CellName} from '../journal/acts';
@@ -71,9 +72,9 @@ export function readSheet(file: string, grades: ClassGrades): GivenSheet {
   return {...new SheetReader(file, table, grades).read(), isUnicode: isUnicode(bytes)};
 }
 
-/** Any encoding writes plain ASCII alike. UTF-16 has zero bytes for it. */
+/** Any encoding writes plain ASCII alike. */
 function isUnicode(bytes: Buffer): boolean {
-  return bytes.includes(0) || (isUtf8(bytes) && !isAscii(bytes));
+  return !isAscii(bytes) && readSavedText(bytes).encoding !== 'windows-1252';
 }
 
 class SheetReader {

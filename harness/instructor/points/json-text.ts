@@ -3,10 +3,10 @@
  *
  * Promises: a mistake is told with its line and what would be right there, in the same words on
  * every version of Node.js.
- * Read next: people/lists/list-text.ts, for encodings; ./policy-file.ts.
+ * Read next: system/saved-text.ts, for encodings; ./policy-file.ts.
  */
 import {findJsonSlip} from '../../programs/json-slip';
-import {decodeSavedText} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
 
 /** One line that names the line of the file. */
 export class JsonMistake extends Error {}
@@ -22,6 +22,7 @@ const NESTING_MAX = 32;
 /** @throws JsonMistake */
 export function readJson(bytes: Buffer): unknown {
   const text = decodeSavedText(bytes);
+  if (hasZeroBytes(text)) throw new JsonMistake(`it ${ZERO_BYTES_ADVICE}`);
   refuseDeepNesting(text);
   try {
     return JSON.parse(text);

@@ -9,7 +9,7 @@
  * Read next: play-files.ts.
  */
 import type {BoxId} from '../../host/box';
-import {decodeSavedText} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
 import {counted} from '../../world/text-layout';
 import {outOfReachOf} from './topology';
 import type {Link, Topology} from './topology';
@@ -161,8 +161,10 @@ function refuseIn({name}: StoryFile): Refuse {
 }
 
 /** Without comments and empty lines. */
-function linesIn({bytes}: StoryFile): readonly Line[] {
-  return decodeSavedText(bytes).split(/\r\n?|\n/)
+function linesIn({name, bytes}: StoryFile): readonly Line[] {
+  const saved = decodeSavedText(bytes);
+  if (hasZeroBytes(saved)) throw new StoryMistake(`${name} ${ZERO_BYTES_ADVICE}`);
+  return saved.split(/\r\n?|\n/)
     .map((text, n) => ({words: text.replace(/#.*/, '').split(/\s+/).filter(Boolean), line: n + 1}))
     .filter(({words}) => words.length > 0);
 }

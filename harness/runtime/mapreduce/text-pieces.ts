@@ -1,5 +1,5 @@
 /**
- * Files as people save them, cut into pieces at blanks: UTF-8 or UTF-16, with or without a mark.
+ * Files as people save them, cut into pieces at blanks.
  *
  * Promises: a piece is read when it is needed, so files may be larger than memory. The same words
  * come out of a file however it was saved. Lines that are no UTF-8 are read as Windows-1252. What
@@ -7,9 +7,12 @@
  * Read next: job-run.ts.
  */
 import fs from 'node:fs';
-import {windowsText} from '../../system/windows-text';
+import {
+  BYTE_ORDER_MARK, decodeAs, decodeSavedText, hasZeroBytes, isUtf8, readSavedText,
+} from '../../system/saved-text';
+import type {Encoding} from '../../system/saved-text';
 
-type Coding = 'utf8' | 'utf16le' | 'utf16be';
+type Coding = Exclude<Encoding, 'windows-1252'>;
 
 /** A part of a file, in bytes. */
 export interface TextPiece {
@@ -25,9 +28,6 @@ export class UnusableFile extends Error {
   override readonly name = 'UnusableFile';
 }
 
-const MARKS: readonly (readonly [readonly number[], Coding])[] = [
-  [[0xef, 0xbb, 0xbf], 'utf8'], [[0xff, 0xfe], 'utf16le'], [[0xfe, 0xff], 'utf16be'],
-];
 const LOOKED_AT = 4_096;
 /** Nobody's word is as long, and no piece may be much larger than others. */
 const WORD_BYTES_MOST = 8 * 1024 * 1024;
@@ -37,13 +37,15 @@ const BLANKS = new Set([...'\n\r\t '].map(letter => letter.charCodeAt(0)));
 export function piecesOf(name: string, pieceBytes: number): readonly TextPiece[] {
   return withFile(name, file => {
     const {size} = fs.fstatSync(file);
-    const head = bytesAt(file, 0, LOOKED_AT);
-    const [mark, marked] = MARKS.find(([begin]) => begin.every((byte, n) => head[n] === byte)) ??
-      [[], undefined];
-    const coding = marked ?? codingOf(head);
-    if (coding === 'utf8' && head.includes(0)) throw new UnusableFile(`${name} is not text`);
+    const head = readSavedText(bytesAt(file, 0, LOOKED_AT));
+    if (hasZeroBytes(head.text)) {
+      throw new UnusableFile(
+        `${name} is not text, or is UTF-16 without a byte order mark: save it as UTF-8`);
+    }
+    const coding = head.encoding === 'windows-1252' ? 'utf-8' : head.encoding;
     const pieces: TextPiece[] = [];
-    let from: number = mark.length;
+    const markBytes = Buffer.byteLength(BYTE_ORDER_MARK, coding === 'utf-8' ? 'utf8' : 'utf16le');
+    let from = head.hasMark ? markBytes : 0;
     do {
       const to = from + pieceBytes >= size ? size : blankFrom(file, from + pieceBytes, coding);
       if (to === undefined) {
@@ -103,19 +105,9 @@ function bytesAt(file: number, from: number, count: number): Buffer {
   return bytes.subarray(0, length);
 }
 
-/** Of most letters, one byte of two is zero in UTF-16. */
-function codingOf(head: Buffer): Coding {
-  const zeros = [0, 0];
-  head.forEach((byte, n) => { if (byte === 0) zeros[n % 2]!++; });
-  const [even = 0, odd = 0] = zeros;
-  const isHalfEmpty = Math.max(even, odd) >= head.length / 4;
-  if (!isHalfEmpty || Math.min(even, odd) > head.length / 16) return 'utf8';
-  return odd > even ? 'utf16le' : 'utf16be';
-}
-
 /** The place behind the next blank; undefined if there is none for very long. */
 function blankFrom(file: number, start: number, coding: Coding): number | undefined {
-  const unit = coding === 'utf8' ? 1 : 2;
+  const unit = coding === 'utf-8' ? 1 : 2;
   // A mark and pieces before this one have an even number of bytes in UTF-16.
   const begin = start - start % unit;
   for (let from = begin; from - begin < WORD_BYTES_MOST; from += LOOKED_AT) {
@@ -129,24 +121,13 @@ function blankFrom(file: number, start: number, coding: Coding): number | undefi
 }
 
 function letterAt(bytes: Buffer, at: number, coding: Coding): number {
-  if (coding === 'utf8') return bytes[at]!;
-  return coding === 'utf16le' ? bytes.readUInt16LE(at) : bytes.readUInt16BE(at);
+  if (coding === 'utf-8') return bytes[at]!;
+  return coding === 'utf-16le' ? bytes.readUInt16LE(at) : bytes.readUInt16BE(at);
 }
 
 function textOf(bytes: Buffer, coding: Coding): string {
-  const even = bytes.subarray(0, bytes.length - bytes.length % 2);
-  if (coding === 'utf16le') return even.toString('utf16le');
-  if (coding === 'utf16be') return Buffer.from(even).swap16().toString('utf16le');
-  if (isUtf8(bytes)) return bytes.toString('utf8');
+  if (coding !== 'utf-8') return decodeAs(coding, bytes);
+  if (isUtf8(bytes)) return bytes.toString();
   const lines = bytes.toString('latin1').split('\n').map(line => Buffer.from(line, 'latin1'));
-  return lines.map(line => (isUtf8(line) ? line.toString('utf8') : windowsText(line))).join('\n');
-}
-
-function isUtf8(bytes: Buffer): boolean {
-  try {
-    new TextDecoder('utf-8', {fatal: true}).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+  return lines.map(decodeSavedText).join('\n');
 }

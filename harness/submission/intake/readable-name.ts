@@ -7,21 +7,20 @@
  * Read next: instructor/grader/intake/platforms/canvas.ts, where a number identifies the student.
  */
 import {Buffer} from '../../host/surroundings';
-import {windowsText} from '../../system/windows-text';
+import {decodeAs, isUtf8} from '../../system/saved-text';
 
-/** Letters of the bytes from 0x80 on. */
-const CODE_PAGES: readonly string[] = [
-  // 437, of the first PCs, which a zip without a mark is in.
+/** A code page has the letters of these bytes. */
+const HIGH_BYTES = Uint8Array.from({length: 0x80}, (_, offset) => 0x80 + offset);
+/** A zip without a mark is in the code page of the first PCs. */
+const PAGE_437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
-    '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀' +
-    'αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
-  // 1252, of programs on Windows. Before 850, which has the same letters at other places.
-  windowsText(Buffer.from(Array.from({length: 128}, (_, n) => n + 128))),
-  // 850, of command lines in western Europe.
+  '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀' +
+  'αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
+/** Command lines in western Europe use this code page. */
+const PAGE_850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
-    '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀' +
-    'ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
-];
+  '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀' +
+  'ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
 /** Some versions of `unzip` use code page 866. Real Cyrillic names have no lines of boxes. */
 const CYRILLIC =
   'АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
@@ -34,9 +33,11 @@ const ESCAPED = /#U([0-9a-f]{4})|#L([0-9a-f]{6})/gi;
 export function readableName(name: string): string {
   const whole = name.normalize('NFC').replace(ESCAPED, escapedLetter);
   if (/^[\x00-\x7f]*$/.test(whole)) return whole;
-  for (const page of [...CODE_PAGES, ...BOX_LINE.test(whole) ? [CYRILLIC] : []]) {
-    const repaired = asUtf8(bytesIn(page, whole));
-    if (repaired !== undefined) return repaired.normalize('NFC');
+  // Windows-1252 comes before 850, which has the same letters at other places.
+  const pages = [PAGE_437, decodeAs('windows-1252', HIGH_BYTES), PAGE_850];
+  for (const page of [...pages, ...BOX_LINE.test(whole) ? [CYRILLIC] : []]) {
+    const bytes = bytesIn(page, whole);
+    if (bytes !== undefined && isUtf8(bytes)) return bytes.toString().normalize('NFC');
   }
   return whole;
 }
@@ -54,13 +55,4 @@ function bytesIn(page: string, name: string): Buffer | undefined {
     return letter.length === 1 && code < 0x80 ? code : at === -1 ? -1 : at + 0x80;
   });
   return bytes.includes(-1) ? undefined : Buffer.from(bytes);
-}
-
-function asUtf8(bytes: Buffer | undefined): string | undefined {
-  if (bytes === undefined) return undefined;
-  try {
-    return new TextDecoder('utf-8', {fatal: true}).decode(bytes);
-  } catch {
-    return undefined;
-  }
 }

@@ -124,3 +124,10 @@ describe('the text of a syntax error', () => {
     }
   });
 });
+
+describe('a file in UTF-16 without a byte order mark', () => {
+  it('is told by its cause', () => {
+    const text = Buffer.from('// The log.\nexport const log = [];\n', 'utf16le').toString();
+    expect(explain(text).finding).to.include('UTF-16 without a byte order mark');
+  });
+});

@@ -17,9 +17,7 @@ lose S1 -> S3 Ping
 const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8': text => Buffer.from(text),
   'UTF-8 with a mark': text => Buffer.from(`\uFEFF${text}`),
-  'UTF-16 LE': text => Buffer.from(text, 'utf16le'),
   'UTF-16 LE with a mark': text => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  'UTF-16 BE': text => Buffer.from(text, 'utf16le').swap16(),
   'UTF-16 BE with a mark': text => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
   'Windows-1252': text => Buffer.from(text, 'latin1'),
 };
@@ -45,6 +43,11 @@ describe('a story file', () => {
       }
     });
   }
+
+  it('is refused in one line as UTF-16 without a mark', () => {
+    expect(() => storyIn(write('my.story', Buffer.from(STORY, 'utf16le'))))
+      .to.throw(/my\.story has zero bytes, like UTF-16 without a byte order mark: save it as/);
+  });
 
   it('may have a name that Notepad gives it', () => {
     for (const name of ['my.story.txt', 'MY.STORY', 'my.txt']) {

@@ -22,6 +22,7 @@ import {ProgramHost} from '../../../programs/program-host';
 import {versionCommand} from '../../../programs/versions';
 import type {Subject} from '../../../scenario/subject';
 import {copyFolder} from '../../../system/copy-folder';
+import {decodeSavedText} from '../../../system/saved-text';
 import {WrongUse} from '../../../system/wrong-use';
 import type {SandboxReport} from '../../points/grade';
 import {capture} from './captured';
@@ -252,7 +253,7 @@ export function readSources(folder: string, prefix = ''): Record<string, string>
   for (const name of fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})) {
     const file = path.join(folder, name);
     if (/\.ts(?:\.error)?$/.test(name) || !fs.statSync(file).isFile()) continue;
-    texts[path.join(prefix, name)] = fs.readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
+    texts[path.join(prefix, name)] = decodeSavedText(fs.readFileSync(file));
   }
   return texts;
 }

@@ -8,8 +8,9 @@
  * Read next: titles.ts, for what columns are called; list-text.ts, for encodings.
  */
 import {parse} from 'csv-parse/sync';
+import type {SavedText} from '../../../system/saved-text';
 import {ListMistake} from './list-mistake';
-import {ListText} from './list-text';
+import {encodeListText, readListText} from './list-text';
 import {isRoundedId, plainId, roundedIdMessage} from './saved-ids';
 import {titleKey} from './titles';
 
@@ -51,11 +52,10 @@ const HEADER_WITHIN = 40;
 const LINES_MAX = 500_000;
 const CELLS_MAX = 5_000_000;
 const GUESSES_TOLD = 3;
-/** What another code page makes of words: signs in the middle, or accents only. */
-const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
-/** In UTF-8, a letter such as à ends with a byte that the parser would trim as a space. */
-const LAST_BYTE_OF_LETTER = /(?<=[\x80-\xff])\xa0/g;
-const STAND_IN = '\uffff';
+/** Another code page gives signs within words, or accents only. A line of UTF-8 gives 'Ã©'. */
+const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}|[Â-Å][¡-¿]/u;
+/** Spaces that copying from a web page leaves. */
+const ODD_SPACES = /[\u00a0\u2007\u202f]/g;
 
 export class Table {
   readonly header: readonly string[];
@@ -64,7 +64,7 @@ export class Table {
   private readonly isFromBrightspace: boolean;
 
   private constructor(
-    private readonly text: ListText, private readonly delimiter: string,
+    private readonly saved: SavedText, private readonly delimiter: string,
     private readonly titleRow: RawRow | undefined,
     /** Those below the header, but for empty ones. They may be shorter than it. */
     readonly rows: readonly Row[],
@@ -78,12 +78,12 @@ export class Table {
 
   /** @throws ListMistake */
   static read(bytes: Uint8Array, form: ListForm): Table {
-    const text = ListText.read(Buffer.from(bytes), form.what);
-    refuseHugeTable(text, form);
-    const {delimiter, rows, header} = layoutOf(text, form);
+    const saved = readListText(Buffer.from(bytes), form.what);
+    refuseHugeTable(saved.text, form);
+    const {delimiter, rows, header} = layoutOf(saved.text, form);
     refuseGitConflict(rows, form);
     const [titles, ...others] = rows.slice(Math.max(0, header)).filter(isFilled);
-    return new Table(text, delimiter, titles, others, notesOn(text, rows, form.what));
+    return new Table(saved, delimiter, titles, others, notesOn(saved, rows, form.what));
   }
 
   /** The position of the column with one of these titles; -1 if there is none. */
@@ -132,15 +132,15 @@ export class Table {
 
   /** The whole file, with the changes. */
   write(): Buffer {
-    const {units} = this.text;
+    const {text} = this.saved;
     let written = '';
     let end = 0;
     for (const [row, changes] of [...this.changes].sort(([a], [b]) => a.start - b.start)) {
-      written += units.slice(end, row.start);
+      written += text.slice(end, row.start);
       end = row.start + row.raw.length + this.lineFeedAfter(row).length;
       if (changes !== undefined) written += this.rowText(row);
     }
-    return this.text.write(written + units.slice(end));
+    return encodeListText({...this.saved, text: written + text.slice(end)});
   }
 
   /**
@@ -152,7 +152,7 @@ export class Table {
     const isRemoved = (row: RawRow): boolean =>
       this.changes.has(row) && this.changes.get(row) === undefined;
     const lines = rows.filter(row => !isRemoved(row)).map(row => this.rowText(row, columns));
-    return this.text.write(lines.join(''));
+    return encodeListText({...this.saved, text: lines.join('')});
   }
 
   private rowText(row: RawRow, columns?: ReadonlySet<number>): string {
@@ -162,16 +162,16 @@ export class Table {
 
   /** A row's raw text lacks the second half of a Windows line end. */
   private lineFeedAfter({start, raw}: RawRow): string {
-    const isCut = raw.endsWith('\r') && this.text.units[start + raw.length] === '\n';
+    const isCut = raw.endsWith('\r') && this.saved.text[start + raw.length] === '\n';
     return isCut ? '\n' : '';
   }
 }
 
 /** Short lines and empty cells take far more memory than their bytes. @throws ListMistake */
-function refuseHugeTable({units}: ListText, {what}: ListForm): void {
+function refuseHugeTable(text: string, {what}: ListForm): void {
   const limits = [[/\r\n|\r|\n/g, LINES_MAX, 'lines'], [/[,;\t|]/g, CELLS_MAX, 'cells']] as const;
   for (const [separator, max, things] of limits) {
-    for (let count = 1; separator.test(units); count++) {
+    for (let count = 1; separator.test(text); count++) {
       if (count <= max) continue;
       throw new ListMistake(
         `${what} is too large: a list may have at most ${max.toLocaleString('en')} ${things}`);
@@ -192,10 +192,10 @@ function isFilled({cells}: Row): boolean {
 }
 
 /** The separator that makes a header of some row; else whichever splits the most. */
-function layoutOf(text: ListText, {what, isHeader}: ListForm): Layout {
-  const [, said] = SEPARATOR_LINE.exec(text.units) ?? [];
+function layoutOf(text: string, {what, isHeader}: ListForm): Layout {
+  const [, said] = SEPARATOR_LINE.exec(text) ?? [];
   let failure: Error | undefined;
-  const possible = DELIMITERS.filter(one => one === ',' || text.units.includes(one));
+  const possible = DELIMITERS.filter(one => one === ',' || text.includes(one));
   const layouts = (said === undefined ? possible : [said]).flatMap(delimiter => {
     try {
       const rows = rowsOf(text, delimiter);
@@ -218,21 +218,20 @@ function layoutOf(text: ListText, {what, isHeader}: ListForm): Layout {
   return best;
 }
 
-function rowsOf(text: ListText, delimiter: string): readonly RawRow[] {
-  const {units} = text;
-  const found: readonly unknown[] = parse(units.replace(LAST_BYTE_OF_LETTER, STAND_IN), {
+function rowsOf(text: string, delimiter: string): readonly RawRow[] {
+  const found: readonly unknown[] = parse(text, {
     delimiter, record_delimiter: ['\r\n', '\n', '\r'], relax_column_count: true, trim: true,
     raw: true, skip_empty_lines: false,
   });
   let start = 0;
   let line = 1;
   return found.filter(isWithRaw).map(({record, raw: {length}}, index) => {
-    const raw = units.slice(start, start + length);
-    const cells = record.map(cell => text.decode(cell.replaceAll(STAND_IN, '\xa0')));
+    const raw = text.slice(start, start + length);
+    const cells = record.map(cell => cell.normalize('NFC').replace(ODD_SPACES, ' ').trim());
     const row = {line, number: index + 1, start, raw, cells};
     start += raw.length;
     // The library leaves the second half of a Windows line end to nobody.
-    if (raw.endsWith('\r') && units[start] === '\n') start++;
+    if (raw.endsWith('\r') && text[start] === '\n') start++;
     line += raw.match(/\r\n|\r|\n/g)?.length ?? 0;
     return row;
   });
@@ -249,8 +248,9 @@ function isWithRaw(found: unknown): found is WithRaw {
 }
 
 /** Where a file does not say which letters it holds, a person must see what was made of them. */
-function notesOn(text: ListText, rows: readonly RawRow[], what: string): readonly string[] {
-  const guessed = rows.filter(({raw}) => text.isGuessed(raw)).flatMap(({line, cells}) =>
+function notesOn(saved: SavedText, rows: readonly RawRow[], what: string): readonly string[] {
+  if (saved.encoding !== 'windows-1252') return [];
+  const guessed = rows.flatMap(({line, cells}) =>
     cells.filter(cell => /[^\x00-\x7f]/.test(cell)).map(cell => ({line, cell})));
   const wrong = guessed.find(({cell}) => NO_WORDS.test(cell));
   if (wrong !== undefined) {
@@ -264,7 +264,7 @@ function notesOn(text: ListText, rows: readonly RawRow[], what: string): readonl
 
 /** The cells of a row, with their quotes and spaces. */
 function rawCells(raw: string, delimiter: string): string[] {
-  const cell = new RegExp(` *"(?:[^"]|"")*"[^${delimiter}]*|[^${delimiter}]*`, 'y');
+  const cell = new RegExp(`[^\\S\\t]*"(?:[^"]|"")*"[^${delimiter}]*|[^${delimiter}]*`, 'y');
   const cells: string[] = [];
   const body = raw.replace(/[\r\n]*$/, '');
   do {

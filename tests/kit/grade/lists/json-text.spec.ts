@@ -10,7 +10,6 @@ const SAVED: Readonly<Record<string, Buffer>> = {
   'UTF-8 with a mark': Buffer.from(`\ufeff${CLEAN}`),
   'Windows-1252': Buffer.from(CLEAN, 'latin1'),
   'UTF-16': Buffer.from(`\ufeff${CLEAN}`, 'utf16le'),
-  'UTF-16 without a mark': Buffer.from(CLEAN, 'utf16le'),
   'UTF-16 in the other order of bytes': Buffer.from(`\ufeff${CLEAN}`, 'utf16le').swap16(),
 };
 
@@ -33,6 +32,10 @@ const MISTAKES: readonly (readonly [string, string])[] = [
 ];
 
 describe('JSON of a person', () => {
+  it('names the cause if it is UTF-16 without a mark', () => {
+    expect(() => readJson(Buffer.from(CLEAN, 'utf16le'))).to.throw('without a byte order mark');
+  });
+
   for (const [how, bytes] of Object.entries(SAVED)) {
     it(`is the same with ${how}`, () => {
       expect(readJson(bytes)).to.deep.equal(VALUE);

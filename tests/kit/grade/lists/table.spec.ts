@@ -14,7 +14,6 @@ const SAVED: Readonly<Record<string, Buffer>> = {
   'UTF-8 with a mark': Buffer.from(`\ufeff${CLEAN}`),
   'Windows-1252': Buffer.from(CLEAN, 'latin1'),
   'UTF-16 with a mark': inUtf16(`\ufeff${CLEAN}`),
-  'UTF-16 without a mark': inUtf16(CLEAN),
   'UTF-16 in the other order of bytes': inUtf16(`\ufeff${CLEAN}`).swap16(),
   'accents in two parts': Buffer.from(CLEAN.normalize('NFD')),
   'empty rows': Buffer.from(CLEAN.replace('José', ',,,\r\n\r\nJosé')),
@@ -25,6 +24,7 @@ const SAVED: Readonly<Record<string, Buffer>> = {
   'old line ends': Buffer.from(CLEAN.replaceAll('\r\n', '\r')),
   'no last line end': Buffer.from(CLEAN.trimEnd()),
   'spaces of a web page': Buffer.from(CLEAN.replace(', Z', ',\u00a0Z')),
+  'wide spaces around': Buffer.from(CLEAN.replace(/"Groß, Zoë"|José/g, '\u00a0\u3000$&')),
   'spaces around': Buffer.from(CLEAN.replace('José,7', ' José ,7')),
 };
 
@@ -62,7 +62,31 @@ describe('a list', () => {
     expect(Table.read(SAVED['Windows-1252']!, FORM).notes.join('\n')).to.equal(
       'list.csv is not in UTF-8, so it was read as Windows-1252: "Groß, Zoë", "José". If these ' +
       'letters are wrong, save it as "CSV UTF-8"');
-    expect(Table.read(SAVED['UTF-16 without a mark']!, FORM).notes).to.deep.equal([]);
+    expect(Table.read(SAVED['UTF-16 with a mark']!, FORM).notes).to.deep.equal([]);
+  });
+
+  it('keeps the letters of Windows-1252 that Latin-1 lacks, also in a cell that is set', () => {
+    const saved = (text: string): Buffer => Buffer.from(`Name,Points\n${text}\n`, 'latin1');
+    const table = Table.read(saved('O\x92Hara,'), FORM);
+    expect(table.cell(0, 0)).to.equal('O’Hara');
+    table.set(0, 1, 'Žižek');
+    expect(table.write()).to.deep.equal(saved('O\x92Hara,\x8ei\x9eek'));
+  });
+
+  it('in UTF-16 without a mark is refused, in either order of bytes', () => {
+    for (const bytes of [inUtf16(CLEAN), inUtf16(CLEAN).swap16(), inUtf16('Name,Points\n')]) {
+      expect(() => Table.read(bytes, FORM)).to.throw(
+        'list.csv has zero bytes, like UTF-16 without a byte order mark: save it as UTF-8');
+    }
+  });
+
+  it('with a row in another encoding is refused', () => {
+    const withRow = (how: string) => () =>
+      Table.read(Buffer.concat([SAVED[how]!, Buffer.from('René,1\n', 'latin1')]), FORM);
+    expect(withRow('UTF-8 with a mark')).to.throw(
+      'list.csv begins with the byte order mark of UTF-8, but not all of it is UTF-8: ');
+    expect(withRow('UTF-16 with a mark')).to.throw('but not all of it is UTF-16LE: ');
+    expect(withRow('UTF-8')).to.throw(/line 2: .* is neither UTF-8 nor Windows-1252/);
   });
 
   it('with quotes around every cell is read, whether its titles are known or not', () => {

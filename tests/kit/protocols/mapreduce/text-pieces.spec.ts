@@ -27,7 +27,6 @@ describe('pieces of texts', () => {
     'with those of old Macs': TEXT.replaceAll('\n', '\r'),
     'with a mark': `\ufeff${TEXT}`,
     'with accents apart from their letters': TEXT.normalize('NFD'),
-    'as UTF-16': utf16,
     'as UTF-16 with a mark': Buffer.concat([Buffer.from([0xff, 0xfe]), utf16]),
     'as UTF-16 in the other order': Buffer.concat([
       Buffer.from([0xfe, 0xff]), Buffer.from(utf16).swap16(),
@@ -57,7 +56,8 @@ describe('pieces of texts', () => {
     expect(whole.get('whale\'s')).to.equal(40);
     for (const size of [1, 7, 100, 101]) {
       expect(counts(TEXT, size)).to.deep.equal(whole);
-      expect(counts(utf16, size)).to.deep.equal(whole);
+      expect(counts(ways['as UTF-16 with a mark']!, size)).to.deep.equal(whole);
+      expect(counts(windows, size)).to.deep.equal(whole);
     }
   });
 
@@ -69,6 +69,7 @@ describe('pieces of texts', () => {
     expect(() => piecesOf(folder, 10)).to.throw(/ is a folder: name the files in it, as in /);
     expect(() => piecesOf(path.join(folder, 'none'), 10)).to.throw(/^there is no file /);
     const picture = Buffer.from(Array.from({length: 2_000}, (_, n) => n % 256));
-    expect(() => piecesOf(saved(picture), 10)).to.throw(/ is not text$/);
+    expect(() => piecesOf(saved(picture), 10)).to.throw(/ is not text, or /);
+    expect(() => piecesOf(saved(utf16), 10)).to.throw('UTF-16 without a byte order mark');
   });
 });

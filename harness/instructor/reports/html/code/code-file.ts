@@ -6,6 +6,7 @@
  * Read next: ../student/code-pane.ts; ../class/mistake-page.ts.
  */
 import type {CodePlace} from '../../../../report/failure-card';
+import {decodeSavedText} from '../../../../system/saved-text';
 import type {Content} from '../markup';
 import {NOTHING, briefLines, countOf, html} from '../markup';
 import {colourCode} from './coloured-code';
@@ -34,7 +35,7 @@ export class CodeFile {
   private givenLines: readonly boolean[] | undefined;
 
   constructor(readonly name: string, bytes: Buffer) {
-    const text = bytes.toString('utf8').replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+    const text = decodeSavedText(bytes).replace(/\r\n?/g, '\n');
     this.text = briefLines(text.trimEnd(), FILE_MAX);
     this.lineCount = this.text.split('\n').length;
   }
