@@ -87,7 +87,11 @@ export class CopyImage {
     for (const file of this.laterPackageFiles) {
       contents.textsByFile[`${ROOT}/node_modules/${file}`] = readPackageFile(file);
     }
-    const loaders = writeLoaders({chai: 'chai', ...this.findModules(files)});
+    const loaders = writeLoaders({
+      'chai': 'chai',
+      'backup-search': './backup-search',
+      ...this.findModules(files),
+    });
     return `module.exports = {...${JSON.stringify(contents)}, loadersByName: ${loaders}};`;
   }
 

@@ -37,7 +37,7 @@ export type Task =
   | TestTask
   /** As `flotilla run`. The worker is of no use afterwards. */
   | {readonly kind: 'run'; readonly name: string}
-  /** Reads a zip as the grader would. */
+  /** Reads a backup, or else reads the zip as the grader would. */
   | {readonly kind: 'unpack'; readonly zip: Uint8Array}
   /** As `flotilla replay`. It takes a token, or a story in traces/ that a report has named. */
   | {readonly kind: 'replay'; readonly token: string}
@@ -89,6 +89,18 @@ export interface Picture {
   readonly runs: readonly ShownRun[];
 }
 
+/** A file that a backup lacks has an empty text here. */
+export interface BackupTexts {
+  readonly files: StudentFiles;
+  readonly versions: string;
+  readonly way: string;
+  readonly predictions: string;
+  /** These files are no work, or no text. */
+  readonly skipped: readonly string[];
+  /** True if the files match the backup's checksum. */
+  readonly isUnchanged: boolean;
+}
+
 export interface Done {
   readonly kind: 'done';
   /** Whether all tests have passed, except those that need Node.js or are postponed. */
@@ -114,6 +126,7 @@ export type Answer =
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}
   | {readonly kind: 'unpacked'; readonly files: StudentFiles; readonly remarks: readonly string[]}
+  | {readonly kind: 'backup'; readonly texts: BackupTexts}
   | ConsoleAnswer
   | Done
   /** Bad input, or an error of the kit. */

@@ -322,6 +322,12 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
 }
 
 async function unpack(zip: Uint8Array): Promise<Done> {
+  const {findBackup} = kitModules.load('backup-search') as typeof import('./backup-search');
+  const backup = await findBackup(zip);
+  if (backup !== undefined) {
+    output.send({kind: 'backup', texts: backup});
+    return {kind: 'done', hasPassed: true};
+  }
   const {takeZip} = kitModules.load(`${ROOT}/harness/submission/take-zip.ts`) as
     typeof import('../../submission/take-zip');
   const {texts, remarks} = await takeZip(zip);

@@ -7,10 +7,11 @@ import {utf8ToBytes} from '@noble/hashes/utils.js';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import {checksumOf, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
+import {digestEntries} from '../backup-format';
 import type {StartData, Texts} from '../site-data';
 import {button, makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';
-import {digestEntries, zipBackup} from './versions/backup-zip';
+import {zipBackup} from './versions/backup-zip';
 
 export function downloadHandIn(work: SavedWork, site: StartData): void {
   const texts = encodeTexts(work.texts);

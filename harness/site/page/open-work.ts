@@ -1,22 +1,22 @@
 /**
  * Opens a backup or a hand-in, as a zip or as the folder that Safari has unpacked it to.
  *
- * Read next: versions/backup-zip.ts; ../../submission/take-zip.ts, which the worker calls.
+ * Read next: ../engine/backup-search.ts and ../../submission/take-zip.ts, which the worker calls.
  */
-import {weighArchive} from '../../submission/intake/file-tree';
 import {counted} from '../../world/text-layout';
+import {BYTES_MAX} from '../backup-format';
 import {describeMissingModule} from '../engine/messages';
 import type {Additions, Answer, WorkerRequest} from '../engine/messages';
 import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
 import {loadEngine} from './engine-pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
-import {unzipBackup} from './versions/backup-zip';
+import {parseBackup} from './versions/backup-zip';
 import type {Backup} from './versions/backup-zip';
-import {BYTES_MAX, zipFolder} from './versions/zip-contents';
+import {zipFolder} from './versions/folder-zip';
 import {NAMES_BY_WAY} from './way-choice';
 
-type Unpacked = Extract<Answer, {kind: 'unpacked'}>;
+type Unpacked = Extract<Answer, {kind: 'unpacked' | 'backup'}>;
 
 interface Source {
   readonly kind: 'zip' | 'folder';
@@ -49,9 +49,10 @@ async function readFile(zip: File): Promise<Uint8Array> {
 
 async function openWork(source: Source, work: SavedWork): Promise<void> {
   try {
-    const zip = await source.readZip();
-    const backup = unzipBackup(zip);
-    const {files, remarks = []} = backup ?? await unpackSubmission(zip);
+    const answer = await unpackZip(await source.readZip());
+    const opened = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
+    const backup = 'versions' in opened ? opened : undefined;
+    const {files, remarks = []} = opened;
     const aboutWay = backup === undefined ? [] : takeWay(backup, work);
     const changed = work.replaceAll(files, `Before a ${source.kind} was opened`);
     work.versions.addMissing(backup?.versions ?? []);
@@ -77,9 +78,8 @@ function takeWay(backup: Backup, {way: choice}: SavedWork): readonly string[] {
   return hasChanged ? [`The site now follows ${NAMES_BY_WAY[way]}, as in this backup.`] : [];
 }
 
-/** An unchanged hand-in opens without the transpiler. In other zips, the imports are parsed. */
-async function unpackSubmission(zip: Uint8Array): Promise<Unpacked> {
-  weighArchive(zip.length);
+/** A backup or an unchanged hand-in needs no transpiler. In other zips, imports are parsed. */
+async function unpackZip(zip: Uint8Array): Promise<Unpacked> {
   try {
     return await unpackInWorker(zip, ['labs']);
   } catch (error) {
@@ -98,7 +98,7 @@ async function unpackInWorker(
     return await new Promise((resolve, reject) => {
       worker = new SealedWorker([engine], {
         onAnswer(answer) {
-          if (answer.kind === 'unpacked') resolve(answer);
+          if (answer.kind === 'unpacked' || answer.kind === 'backup') resolve(answer);
           if (answer.kind === 'refused') reject(new Error(answer.reason));
         },
         onError: message => reject(new Error(message)),

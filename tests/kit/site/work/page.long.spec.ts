@@ -41,6 +41,15 @@ describe('work on the site', () => {
   describe('survives', () => testSurvival(visitAfresh));
   describe('is kept', () => testKeeping(visitAfresh));
 
+  it('opens from each backup that an earlier release has written', async () => {
+    const student = await visitAfresh('untyped/labs.html#warm-up/1');
+    for (const format of [2, 3, 4]) {
+      const folder = path.join(__dirname, `../../compatibility/fixtures/site-storage-${format}`);
+      const said = await student.openZip(fs.readFileSync(path.join(folder, 'flotilla-work.zip')));
+      expect(said).to.match(/The zip is open.*It has \d+ version/s).and.not.include('were changed');
+    }
+  });
+
   it('opens from a zip without a receipt, whose imports must be parsed', async () => {
     const student = await visitAfresh('untyped/labs.html#warm-up/1');
     const skeleton = {
@@ -98,7 +107,7 @@ function testKeeping(visit: Visit): void {
     const version = {kind: 'rescue', title: 'Monday', atMs: 1, texts: {'log.ts': 'old'}} as const;
     const zip = zipBackup({files: {'log.ts': '// new'}, versions: [version]});
     const files = Object.entries(unzipSync(zip));
-    const student = await visit('light/labs.html#lab-1/2');
+    const student = await visit('untyped/labs.html#lab-1/2');
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-work-'));
     try {
       writeFilesInto(folder, new Map(files.map(([name, bytes]) => [name, Buffer.from(bytes)])));
@@ -127,7 +136,7 @@ function testKeeping(visit: Visit): void {
     await student.sees('dialog', 'Last downloaded');
     const zip = fs.readFileSync(await (await download).path());
 
-    const atHome = await visit('light/labs.html#warm-up');
+    const atHome = await visit('untyped/labs.html#warm-up');
     expect(await atHome.openZip(zip)).to.include('Changed: warm-up/vote.ts.');
     await atHome.press('Saved · 1 version');
     await atHome.press('Restore');

@@ -7,11 +7,12 @@ import os from 'node:os';
 import path from 'node:path';
 import {unpackInto} from '../../../../harness/cli/unpack';
 import {take} from '../../../../harness/instructor/grader/intake/submission';
-import {unzipBackup, zipBackup} from '../../../../harness/site/page/versions/backup-zip';
+import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import type {Backup} from '../../../../harness/site/page/versions/backup-zip';
-import {zipFolder} from '../../../../harness/site/page/versions/zip-contents';
+import {zipFolder} from '../../../../harness/site/page/versions/folder-zip';
 import {takeZip} from '../../../../harness/submission/take-zip';
 import {zipHandIn} from '../../../../harness/submission/zip-format';
+import {unzipBackup} from './unzipped-backup';
 
 type Files = Record<string, Uint8Array>;
 
@@ -77,16 +78,17 @@ describe('a download that was unpacked', () => {
 
   for (const [habit, repack] of Object.entries(HABITS)) {
     it(`comes back whole from ${habit}`, async () => {
-      expect(unzipBackup(await repack(UNPACKED))).to.deep.equal(BACKUP);
+      expect(await unzipBackup(await repack(UNPACKED))).to.deep.equal(BACKUP);
       await expectGradedFiles(await repack(UNPACKED));
 
       const recorded = fs.readFileSync(RECORDED);
-      expect(unzipBackup(await repack(unzipSync(recorded)))).to.deep.equal(unzipBackup(recorded));
+      expect(await unzipBackup(await repack(unzipSync(recorded))))
+        .to.deep.equal(await unzipBackup(recorded));
 
       const dated = new Map(Object.entries(GRADED)
         .map(([name, text]) => [name, {bytes: strToU8(text), modifiedMs: 0}]));
       const handIn = await repack(unzipSync(zipHandIn(dated, new Map(), {checksum: '', kit: ''})));
-      expect(unzipBackup(handIn)).to.equal(undefined);
+      expect(await unzipBackup(handIn)).to.equal(undefined);
       await expectGradedFiles(handIn);
     });
   }
@@ -98,9 +100,9 @@ describe('a download that was unpacked', () => {
       await writer.add(name, new Uint8ArrayReader(bytes));
     }
     const zip = Buffer.from(await writer.close());
-    expect(unzipBackup(zip)).to.deep.include(BACKUP);
+    expect(await unzipBackup(zip)).to.deep.include(BACKUP);
     zip.write('M', zip.indexOf('my vote'));
-    expect(() => unzipBackup(zip)).to.throw('damaged');
+    expect(await unzipBackup(zip).catch(String)).to.include('damaged');
   });
 
   it('is called a folder by the command line', async () => {
@@ -108,12 +110,12 @@ describe('a download that was unpacked', () => {
     expect(refusal).to.include('zip that folder again');
   });
 
-  it('keeps a name that Finder has decomposed, and not marked as UTF-8', () => {
+  it('keeps a name that Finder has decomposed, and not marked as UTF-8', async () => {
     const backup = {files: {'é.ts': '// accent'}, versions: []};
     const files = rename(unzipSync(zipBackup(backup)), name => name.replace('é', 'e##'));
     const letters = Buffer.from(zipSync(files)).toString('latin1');
     const zip = Buffer.from(letters.replaceAll('e##.ts', 'e\xcc\x81.ts'), 'latin1');
-    expect(unzipBackup(zip)).to.deep.equal(backup);
+    expect(await unzipBackup(zip)).to.deep.equal(backup);
   });
 });
 
@@ -130,29 +132,29 @@ describe('a backup that was changed while it was unpacked', () => {
       opens: {versions: []}, says: 'versions.json is missing'},
   ];
   for (const {change, files, opens, says} of cases) {
-    it(`opens with ${change}, and says so`, () => {
-      const {remarks, ...backup} = unzipBackup(zipInFinder(files))!;
+    it(`opens with ${change}, and says so`, async () => {
+      const {remarks, ...backup} = (await unzipBackup(zipInFinder(files)))!;
       expect(backup).to.deep.equal({...BACKUP, ...opens});
       expect(remarks?.join(' ')).to.include(says);
     });
   }
 
-  it('is refused beside a different backup, but not beside its copy', () => {
+  it('is refused beside a different backup, but not beside its copy', async () => {
     const beside = (files: Files) => zipSync({...within('a', UNPACKED), ...within('b', files)});
-    expect(unzipBackup(beside(UNPACKED))).to.deep.equal(BACKUP);
-    expect(() => unzipBackup(beside(without('skeleton/log.ts'))))
-      .to.throw('different backups in "a/skeleton/" and "b/skeleton/"');
+    expect(await unzipBackup(beside(UNPACKED))).to.deep.equal(BACKUP);
+    expect(await unzipBackup(beside(without('skeleton/log.ts'))).catch(String))
+      .to.include('different backups in "a/skeleton/" and "b/skeleton/"');
   });
 
-  it('is told from one with a flipped bit, which is refused or arrives whole', () => {
+  it('is told from one with a flipped bit, which is refused or arrives whole', async () => {
     const zip = zipSync(within('work', UNPACKED), {level: 0, mtime: Date.UTC(2026, 0, 10)});
     for (let at = 0; at < zip.length; at++) {
       const damaged = zip.with(at, zip[at]! ^ 1);
       let opened: Backup | undefined;
       try {
-        opened = unzipBackup(damaged);
+        opened = await unzipBackup(damaged);
       } catch (error) {
-        expect((error as Error).message).to.match(/damaged|too large/);
+        expect((error as Error).message).to.match(/damaged|too large|packed in a way/);
       }
       expect(opened ?? BACKUP, `byte ${at}`).to.deep.equal(BACKUP);
     }

@@ -4,9 +4,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {unzipBackup, zipBackup} from '../../../../harness/site/page/versions/backup-zip';
+import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import {RESCUES_MAX} from '../../../../harness/site/page/versions/version-store';
 import {FakeStorage, GIVEN, PREFIX, versionTexts} from './fake-storage';
+import {unzipBackup} from './unzipped-backup';
 
 const LOG = readKitFile('reference/log.ts');
 const FIXTURES = path.join(__dirname, '../../compatibility/fixtures');
@@ -110,24 +111,25 @@ describe('a tab that was asleep while the storage was cleared', () => {
 describe('the site\'s backup', () => {
   const zip = fs.readFileSync(path.join(FIXTURES, 'site-storage-2/flotilla-work.zip'));
 
-  it('opens as it was recorded, and so does the storage beside a damaged version', () => {
+  it('opens as it was recorded, and so does the storage beside a damaged version', async () => {
     const browser = loadFixture('site-storage-2');
     browser.setItem(`${PREFIX}version-2/damaged`, '{"texts": 1}');
     const tab = browser.openTab();
     expect(tab.work.texts).to.deep.equal({...GIVEN, 'log.ts': '// mine'});
     expect(versionTexts(tab)).to.deep.equal(['// removed', '// mine']);
-    expect(unzipBackup(zip))
+    expect(await unzipBackup(zip))
       .to.deep.equal({files: tab.work.texts, versions: tab.work.versions.list()});
   });
 
-  it('has files that the grader would refuse', () => {
+  it('has files that the grader would refuse', async () => {
     const files = {'warm-up/vote.ts': '\uFEFF§\r\n', 'é.ts': '', 'log.ts': 'x'.repeat(600_000)};
-    expect(unzipBackup(zipBackup({files, versions: []}))).to.deep.equal({files, versions: []});
+    expect(await unzipBackup(zipBackup({files, versions: []})))
+      .to.deep.equal({files, versions: []});
   });
 
-  it('is refused if it is damaged', () => {
+  it('is refused if it is damaged', async () => {
     const damaged = Buffer.from(zip);
     damaged[zip.indexOf('log.ts') + 8]! ^= 1;
-    expect(() => unzipBackup(damaged)).to.throw('damaged');
+    expect(await unzipBackup(damaged).catch(String)).to.include('damaged');
   });
 });

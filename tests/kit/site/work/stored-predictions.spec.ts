@@ -4,8 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {listChoosableIds} from '../../../../harness/site/chapters/predictions';
-import {unzipBackup, zipBackup} from '../../../../harness/site/page/versions/backup-zip';
+import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import {FakeStorage, PREFIX} from './fake-storage';
+import {unzipBackup} from './unzipped-backup';
 
 const RECORDED = path.join(__dirname, '../../compatibility/fixtures/site-storage-4');
 const CHOSEN = {'4-commit/counting': 'B', '4-commit/old-entry': 'A'};
@@ -33,22 +34,22 @@ describe('the site\'s stored predictions', () => {
       .to.deep.equal(['4-commit/counting']);
   });
 
-  it('come back from a backup, and replace no choice of this browser', () => {
+  it('come back from a backup, and replace no choice of this browser', async () => {
     const {predictions} = new FakeStorage().openTab().work;
     predictions.choose('4-commit/counting', 'C');
-    const backup = unzipBackup(zipBackup({files: {}, versions: [], predictions: CHOSEN}))!;
+    const backup = (await unzipBackup(zipBackup({files: {}, versions: [], predictions: CHOSEN})))!;
     predictions.addMissing(backup.predictions!);
     expect(predictions.choicesById).to.deep.equal({...CHOSEN, '4-commit/counting': 'C'});
   });
 
-  it('are read from a storage and a backup as they were recorded', () => {
+  it('are read from a storage and a backup as they were recorded', async () => {
     const browser = new FakeStorage();
     const stored = fs.readFileSync(path.join(RECORDED, 'storage.json'), 'utf8');
     for (const [key, text] of Object.entries<string>(JSON.parse(stored))) {
       browser.setItem(key, text);
     }
     expect(browser.openTab().work.predictions.choicesById).to.deep.equal(CHOSEN);
-    expect(unzipBackup(fs.readFileSync(path.join(RECORDED, 'flotilla-work.zip'))))
+    expect(await unzipBackup(fs.readFileSync(path.join(RECORDED, 'flotilla-work.zip'))))
       .to.deep.equal({files: {'log.ts': '// mine'}, versions: [], predictions: CHOSEN});
   });
 });

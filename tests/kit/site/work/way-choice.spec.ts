@@ -2,9 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {unzipBackup, zipBackup} from '../../../../harness/site/page/versions/backup-zip';
+import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import {FakeStorage, PREFIX} from './fake-storage';
 import type {Tab} from './fake-storage';
+import {unzipBackup} from './unzipped-backup';
 
 const RECORDED = path.join(__dirname, '../../compatibility/fixtures/site-storage-3');
 
@@ -56,19 +57,19 @@ describe('the site\'s way', () => {
 });
 
 describe('the site\'s stored way', () => {
-  it('goes into a backup', () => {
+  it('goes into a backup', async () => {
     const backup = {files: {'log.ts': '// mine'}, versions: [], way: 'short'} as const;
-    expect(unzipBackup(zipBackup(backup))).to.deep.equal(backup);
+    expect(await unzipBackup(zipBackup(backup))).to.deep.equal(backup);
   });
 
-  it('is read from a storage and a backup as they were recorded', () => {
+  it('is read from a storage and a backup as they were recorded', async () => {
     const browser = new FakeStorage();
     const stored = fs.readFileSync(path.join(RECORDED, 'storage.json'), 'utf8');
     for (const [key, text] of Object.entries<string>(JSON.parse(stored))) {
       browser.setItem(key, text);
     }
     expect(visitSelfStudySite(browser).work.way.current).to.equal('short');
-    expect(unzipBackup(fs.readFileSync(path.join(RECORDED, 'flotilla-work.zip'))))
+    expect(await unzipBackup(fs.readFileSync(path.join(RECORDED, 'flotilla-work.zip'))))
       .to.deep.equal({files: {'log.ts': '// mine'}, versions: [], way: 'short'});
   });
 });

@@ -1,0 +1,128 @@
+/**
+ * Finds the backup in a zip, and reads its texts.
+ *
+ * Promises: a backup is also found after it was unpacked and zipped again, in any folder or zip.
+ * The grader's limits on names and sizes do not apply. A damaged zip is refused whole.
+ * Read next: ../page/versions/backup-zip.ts, which parses the texts.
+ */
+import {Buffer} from '../../host/surroundings';
+import {Refused} from '../../submission/intake/refused';
+import {zipEntries} from '../../submission/intake/zip-entries';
+import type {ZipEntry} from '../../submission/intake/zip-entries';
+import {decodeSavedText, isUtf8} from '../../system/saved-text';
+import {
+  BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, VERSIONS_FILE, WAY_FILE, digestEntries,
+  isOwnFile,
+} from '../backup-format';
+import type {BackupTexts} from './messages';
+
+const NESTING_MAX = 3;
+const SOURCE_FILE = /(^|\/)[^./][^/]*\.ts$/;
+const INNER_ZIP = /\.zip$/i;
+
+type Entries = ReadonlyMap<string, Buffer>;
+
+interface FoundBackup {
+  /** The path of its folder, through any inner zips. */
+  readonly place: string;
+  readonly texts: BackupTexts;
+}
+
+/** Returns undefined for any other file, such as a hand-in. @throws Refused */
+export async function findBackup(zip: Uint8Array): Promise<BackupTexts | undefined> {
+  const [first, ...others] = await findBackups(zip, [], {bytes: BYTES_MAX});
+  if (first === undefined) return undefined;
+  const rival = others.find(({texts}) => JSON.stringify(texts) !== JSON.stringify(first.texts));
+  if (rival === undefined) return first.texts;
+  throw new Refused(`it has different backups in "${first.place}" and "${rival.place}". ` +
+    'Open one of them');
+}
+
+/** @param outerNames lead to this zip. @param allowance is shared by all inner zips. */
+async function findBackups(
+  zip: Uint8Array, outerNames: readonly string[], allowance: {bytes: number},
+): Promise<readonly FoundBackup[]> {
+  const filesByName = await listOwnFiles(zip);
+  const names = [...filesByName.keys()].sort();
+  const roots = findRoots(names);
+  // Loose files count before those in an inner zip, as they do for the grader.
+  const hasCode = names.some(name => SOURCE_FILE.test(name));
+  const mayGoDeeper = roots.length === 0 && !hasCode && outerNames.length < NESTING_MAX;
+  const innerNames = mayGoDeeper ? names.filter(name => INNER_ZIP.test(name)) : [];
+  if (roots.length + innerNames.length === 0) return [];
+
+  for (const {bytes} of filesByName.values()) allowance.bytes -= bytes;
+  if (allowance.bytes < 0) throw new Refused('this zip is too large');
+  const entries = new Map<string, Buffer>();
+  for (const name of names) entries.set(name, await unpackFile(filesByName.get(name)!));
+
+  const found: FoundBackup[] = [];
+  for (const name of innerNames) {
+    found.push(...await findBackups(entries.get(name)!, [...outerNames, name], allowance));
+  }
+  for (const root of roots) {
+    const place = [...outerNames, `${root}${FOLDER}`].join('/');
+    found.push({place, texts: readTexts(selectFolder(entries, root))});
+  }
+  return found;
+}
+
+/** An unreadable zip has no files. It is tried as a hand-in next, which names the damage. */
+async function listOwnFiles(zip: Uint8Array): Promise<ReadonlyMap<string, ZipEntry>> {
+  const filesByName = new Map<string, ZipEntry>();
+  try {
+    for await (const entry of zipEntries(zip, Infinity)) {
+      const name = entry.name.normalize('NFC').replace(/^\.?\//, '');
+      if (isOwnFile(name)) filesByName.set(name, entry);
+    }
+  } catch (error) {
+    if (!(error instanceof Refused)) throw error;
+    filesByName.clear();
+  }
+  return filesByName;
+}
+
+async function unpackFile(entry: ZipEntry): Promise<Buffer> {
+  if (entry.kind === 'encrypted') throw new Refused('this zip is damaged, or has a password');
+  const chunks: Uint8Array[] = [];
+  await entry.unpack(chunk => chunks.push(chunk));
+  return Buffer.concat(chunks);
+}
+
+/** A backup's folder has the checksum, or at least the versions beside a skeleton. */
+function findRoots(names: readonly string[]): readonly string[] {
+  const roots = new Set<string>();
+  for (const name of names) {
+    const root = name.slice(0, name.lastIndexOf('/') + 1);
+    if (name === root + CHECKSUM_FILE) roots.add(root);
+    if (name !== root + VERSIONS_FILE) continue;
+    if (names.some(other => other.startsWith(root + FOLDER))) roots.add(root);
+  }
+  return [...roots];
+}
+
+function selectFolder(entries: Entries, folder: string): Entries {
+  const inside = [...entries].filter(([name]) => name.startsWith(folder));
+  return new Map(inside.map(([name, bytes]) => [name.slice(folder.length), bytes]));
+}
+
+function readTexts(entries: Entries): BackupTexts {
+  const readText = (name: string): string => decodeSavedText(entries.get(name) ?? Buffer.of());
+  const summed = new Map([...entries].filter(([name]) => name !== CHECKSUM_FILE));
+  const isUnchanged = readText(CHECKSUM_FILE) === digestEntries(summed);
+
+  const files: Record<string, string> = {};
+  const skipped: string[] = [];
+  for (const [name, bytes] of summed) {
+    if ([VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE].includes(name)) continue;
+    const isWork = name.startsWith(FOLDER) && (isUnchanged || SOURCE_FILE.test(name));
+    if (isWork && isUtf8(bytes)) files[name.slice(FOLDER.length)] = bytes.toString();
+    else skipped.push(isWork ? `${name} (not UTF-8)` : name);
+  }
+  return {
+    files, skipped, isUnchanged,
+    versions: readText(VERSIONS_FILE),
+    way: readText(WAY_FILE),
+    predictions: readText(PREDICTIONS_FILE),
+  };
+}
