@@ -9,7 +9,7 @@ import {output} from '../report/output';
 import type {TraceFiles} from '../report/output';
 import {UnreadableStory, writeStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
-import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, isUnmarkedUtf16} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
 
 const ENDING = '.story';
@@ -46,6 +46,6 @@ export function readSavedFile(file: string): string {
     .flatMap(named => [named, `${named}.txt`]);
   const found = places.find(fileSystem.exists) ?? places.at(-1)!;
   const text = decodeSavedText(fileSystem.readNamed?.(found, file) ?? fileSystem.readBytes(found));
-  if (hasZeroBytes(text)) throw new WrongUse(`${file} ${ZERO_BYTES_ADVICE}`);
+  if (isUnmarkedUtf16(text)) throw new WrongUse(`${file} ${ZERO_BYTES_ADVICE}`);
   return text;
 }

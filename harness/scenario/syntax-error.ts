@@ -6,7 +6,7 @@
  * so the terminal, the site and the grader say the same.
  * Read next: unmatched-brackets.ts; broken-file.ts, which makes a failure of this.
  */
-import {hasZeroBytes} from '../system/saved-text';
+import {isUnmarkedUtf16} from '../system/saved-text';
 import {outlineSource} from './source-outline';
 import type {Mark, Outline, Span} from './source-outline';
 import {foreignSyntaxHint} from './type-error-hint';
@@ -59,7 +59,7 @@ const FINDERS: readonly SlipFinder[] = [
 ];
 
 export function explainSyntaxError(text: string, error: CompilerError): Slip {
-  if (hasZeroBytes(text)) return ZERO_BYTES_SLIP;
+  if (isUnmarkedUtf16(text)) return ZERO_BYTES_SLIP;
   const lines = text.replace(/^\uFEFF/, '').split(LINE_BREAK);
   if (error.column !== undefined) {
     const source = {error, lines, outline: outlineSource(lines.join('\n'))};

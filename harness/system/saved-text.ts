@@ -18,7 +18,7 @@ export interface SavedText {
 
 export const BYTE_ORDER_MARK = '\uFEFF';
 
-/** This follows the name of a file for which `hasZeroBytes` holds. */
+/** This follows the name of a file for which `isUnmarkedUtf16` holds. */
 export const ZERO_BYTES_ADVICE =
   'has zero bytes, like UTF-16 without a byte order mark: save it as UTF-8';
 
@@ -37,9 +37,12 @@ export function decodeSavedText(bytes: Buffer): string {
   return readSavedText(bytes).text;
 }
 
-/** UTF-16 without a mark passes for another encoding, with a zero beside each ASCII letter. */
-export function hasZeroBytes(text: string): boolean {
-  return text.includes('\0');
+/**
+ * UTF-16 without a mark passes for another encoding, with a zero beside each ASCII character.
+ * Only the first line and the starts of lines count, because one zero in a name proves nothing.
+ */
+export function isUnmarkedUtf16(text: string): boolean {
+  return /^[^\n]*\0|\n\0/.test(text);
 }
 
 /** The site's worker has no `isUtf8` in its `buffer`. */

@@ -13,7 +13,7 @@ import type {KitPath} from '../../parts/declaration';
 import {existsInKit} from '../../parts/kit-files';
 import {allLabs, folderOf, warmUp} from '../../scenario/labs';
 import {listFilesDeep} from '../../system/folder-entries';
-import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, isUnmarkedUtf16} from '../../system/saved-text';
 import {writeFilesInto} from '../../system/write-files';
 import {WrongUse} from '../../system/wrong-use';
 import {BOOK_FOLDER} from './book/book-pages';
@@ -121,7 +121,7 @@ export function readPageIn(folder: string, file: KitPath): Buffer | undefined {
   const bytes = fs.readFileSync(place);
   if (!file.endsWith('.md')) return bytes;
   const text = decodeSavedText(bytes);
-  if (hasZeroBytes(text)) throw new WrongUse(`${place} ${ZERO_BYTES_ADVICE}`);
+  if (isUnmarkedUtf16(text)) throw new WrongUse(`${place} ${ZERO_BYTES_ADVICE}`);
   return Buffer.from(text.replace(/\r\n?/g, '\n').replace(/(?<=[^\n])$/, '\n'));
 }
 

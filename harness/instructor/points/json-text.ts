@@ -6,7 +6,7 @@
  * Read next: system/saved-text.ts, for encodings; ./policy-file.ts.
  */
 import {findJsonSlip} from '../../programs/json-slip';
-import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, isUnmarkedUtf16} from '../../system/saved-text';
 
 /** One line that names the line of the file. */
 export class JsonMistake extends Error {}
@@ -22,7 +22,7 @@ const NESTING_MAX = 32;
 /** @throws JsonMistake */
 export function readJson(bytes: Buffer): unknown {
   const text = decodeSavedText(bytes);
-  if (hasZeroBytes(text)) throw new JsonMistake(`it ${ZERO_BYTES_ADVICE}`);
+  if (isUnmarkedUtf16(text)) throw new JsonMistake(`it ${ZERO_BYTES_ADVICE}`);
   refuseDeepNesting(text);
   try {
     return JSON.parse(text);

@@ -9,7 +9,7 @@
  * Read next: play-files.ts.
  */
 import type {BoxId} from '../../host/box';
-import {ZERO_BYTES_ADVICE, decodeSavedText, hasZeroBytes} from '../../system/saved-text';
+import {ZERO_BYTES_ADVICE, decodeSavedText, isUnmarkedUtf16} from '../../system/saved-text';
 import {counted} from '../../world/text-layout';
 import {outOfReachOf} from './topology';
 import type {Link, Topology} from './topology';
@@ -163,7 +163,7 @@ function refuseIn({name}: StoryFile): Refuse {
 /** Without comments and empty lines. */
 function linesIn({name, bytes}: StoryFile): readonly Line[] {
   const saved = decodeSavedText(bytes);
-  if (hasZeroBytes(saved)) throw new StoryMistake(`${name} ${ZERO_BYTES_ADVICE}`);
+  if (isUnmarkedUtf16(saved)) throw new StoryMistake(`${name} ${ZERO_BYTES_ADVICE}`);
   return saved.split(/\r\n?|\n/)
     .map((text, n) => ({words: text.replace(/#.*/, '').split(/\s+/).filter(Boolean), line: n + 1}))
     .filter(({words}) => words.length > 0);

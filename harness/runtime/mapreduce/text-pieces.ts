@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import {
-  BYTE_ORDER_MARK, decodeAs, decodeSavedText, hasZeroBytes, isUtf8, readSavedText,
+  BYTE_ORDER_MARK, decodeAs, decodeSavedText, isUtf8, readSavedText,
 } from '../../system/saved-text';
 import type {Encoding} from '../../system/saved-text';
 
@@ -38,7 +38,7 @@ export function piecesOf(name: string, pieceBytes: number): readonly TextPiece[]
   return withFile(name, file => {
     const {size} = fs.fstatSync(file);
     const head = readSavedText(bytesAt(file, 0, LOOKED_AT));
-    if (hasZeroBytes(head.text)) {
+    if (head.text.includes('\0')) {
       throw new UnusableFile(
         `${name} is not text, or is UTF-16 without a byte order mark: save it as UTF-8`);
     }

@@ -5,7 +5,7 @@
  * Read next: table.ts; system/saved-text.ts, which decides the encoding.
  */
 import {
-  BYTE_ORDER_MARK, ZERO_BYTES_ADVICE, hasZeroBytes, readSavedText,
+  BYTE_ORDER_MARK, ZERO_BYTES_ADVICE, isUnmarkedUtf16, readSavedText,
 } from '../../../system/saved-text';
 import type {SavedText} from '../../../system/saved-text';
 import {ListMistake} from './list-mistake';
@@ -19,7 +19,7 @@ export function readListText(bytes: Buffer, what: string): SavedText {
     throw new ListMistake(`${what} is a workbook, not a CSV file: save it as "CSV UTF-8"`);
   }
   const saved = readSavedText(bytes);
-  if (hasZeroBytes(saved.text)) throw new ListMistake(`${what} ${ZERO_BYTES_ADVICE}`);
+  if (isUnmarkedUtf16(saved.text)) throw new ListMistake(`${what} ${ZERO_BYTES_ADVICE}`);
   // A decoder replaces the bytes that are not of its encoding, so they do not come back.
   if (!encodeListText(saved).equals(bytes)) {
     const encoding = saved.encoding.toUpperCase();

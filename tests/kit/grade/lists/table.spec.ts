@@ -86,6 +86,8 @@ describe('a list', () => {
     expect(withRow('UTF-8 with a mark')).to.throw(
       'list.csv begins with the byte order mark of UTF-8, but not all of it is UTF-8: ');
     expect(withRow('UTF-16 with a mark')).to.throw('but not all of it is UTF-16LE: ');
+    const appended = Buffer.concat([SAVED['UTF-8']!, inUtf16('Kim,1\r\n')]);
+    expect(() => Table.read(appended, FORM)).to.throw('like UTF-16');
     expect(withRow('UTF-8')).to.throw(/line 2: .* is neither UTF-8 nor Windows-1252/);
   });
 
