@@ -19,7 +19,8 @@ type ReleaseOptions = CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | '
 export async function courseReleaseCommand(
   labs: readonly string[], options: ReleaseOptions,
 ): Promise<void> {
-  const {folder, studentKitFolder, policy, settings: {handout = {}}} = openCourse(options);
+  const opened = openCourse(options);
+  const {folder, studentKitFolder, policy, settings: {handout = {}}} = opened;
   if (labs.length === 0 && listReleases(studentKitFolder).length === 0) {
     throw new WrongUse('nothing is released yet: name the first labs, as in course release 1-2');
   }
@@ -28,6 +29,6 @@ export async function courseReleaseCommand(
     ...handout, ...labs.length === 0 ? {} : {labs: labs.join(',')},
     out: path.relative(process.cwd(), studentKitFolder) || studentKitFolder,
     unlock: [...handout.unlock ?? [], ...options.unlock ?? []],
-    hunts: options.hunts ?? handout.hunts ?? false, proof: options.proof, anyway: options.anyway,
-  }, {policy, pages: new OwnPages(folder), localFolder: localFolderOf(folder)});
+    hunts: options.hunts === true, proof: options.proof, anyway: options.anyway,
+  }, {policy, opened, pages: new OwnPages(folder), localFolder: localFolderOf(folder)});
 }

@@ -6,9 +6,10 @@
  * failed, 2 when it cannot be made as asked. Nothing is left behind unless it is 0.
  * Read next: handout/next-release.ts; handout/copy-files.ts.
  */
-import {carriedChoice} from '../handout/carried-choice';
+import type {CourseFolder} from '../course-folder/course';
+import {carriedChoice, listNamedLabs} from '../handout/carried-choice';
 import type {AskedChoice} from '../handout/carried-choice';
-import {ASSISTANTS, isUnlocked, unlockedNames} from '../handout/choice';
+import {ASSISTANTS, huntedIn, isUnlocked, listUnhuntedLabs, unlockedNames} from '../handout/choice';
 import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
 import {rememberReleasedText} from '../handout/lost-text';
 import type {CourseText} from '../handout/lost-text';
@@ -17,13 +18,15 @@ import {courseFrom} from '../points/course-labs';
 import type {Policy} from '../points/policy';
 import {tryLanguages} from '../grader/sandbox/language-trial';
 import {NotProved, prove} from '../handout/proof';
-import {describeRecoverable} from '../handout/recoverable-labs';
+import {describeRecoverable, nameLabs} from '../handout/recoverable-labs';
 import {countUncommitted} from '../handout/uncommitted';
 import {beginAt, writeCopy} from '../handout/write-copy';
 import type {Building} from '../handout/write-copy';
 import {counted} from '../../world/text-layout';
 import {kitBuild} from '../../parts/build';
 import {EXIT} from '../../cli/exit-codes';
+import {refuseEarlySolutions} from './early-solutions';
+import {refuseFilledSkeleton} from './filled-skeleton';
 import {policyAsked} from './grade-options';
 import {checkReleasedText, notesOnOwnPages} from './release-text';
 import {releasedVersions} from './unreleased';
@@ -53,6 +56,7 @@ export async function handoutCommand(options: HandoutOptions): Promise<void> {
 
 interface ReleasingCourse extends CourseText {
   readonly policy: Policy;
+  readonly opened: CourseFolder;
 }
 
 /** A course's folder may also lie inside the kit. */
@@ -70,6 +74,9 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
   process.once('exit', () => building.clean());
   try {
     let choice: Choice = {...carriedChoice(asked, building.last), ownPages: pages?.sources};
+    refuseEarlySolutions(choice,
+      {last: building.last, named: listNamedLabs(asked), policy, course: course?.opened});
+    refuseFilledSkeleton(choice, building.last?.files);
     const textNotes = [
       ...pages === undefined ? [] : notesOnOwnPages(pages),
       ...checkReleasedText(building.last, choice, {course, anyway: options.anyway === true}),
@@ -84,7 +91,7 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
       choice = {...choice, course: courseFrom(policy, labs, versions)};
     }
     printChoice(choice, asked);
-    for (const note of textNotes) print(`  ${note}`);
+    for (const note of [...notesOnHunts(choice, course), ...textNotes]) print(`  ${note}`);
     await build(building, choice, extent);
     course?.pages.recordMissingBases();
     rememberReleasedText(choice, course);
@@ -125,9 +132,17 @@ function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
   if (choice.guidance === 'less') print('  guidance: less (no folded rules, no trial lines)');
   if (choice.hasAnswers === true) print('  answers: folded below the pages\' Questions');
   print(`  coding assistants: ${choice.assistant}`);
-  if (choice.hasHunts === true) print('  hunts: with compiled builds of the reference');
+  if (huntedIn(choice).length > 0) print(`  hunts: ${nameLabs(huntedIn(choice))}`);
   const recoverable = describeRecoverable(choice);
   if (recoverable !== undefined) print(`  ${recoverable}`);
+}
+
+/** An instructor who has asked for hunts before may expect them in a new lab too. */
+function notesOnHunts(choice: Choice, course: ReleasingCourse | undefined): readonly string[] {
+  const without = listUnhuntedLabs(choice);
+  const isExpected = huntedIn(choice).length > 0 || course?.opened.settings.handout?.hunts === true;
+  if (!isExpected || without.length === 0) return [];
+  return [`no hunts yet: ${nameLabs(without)}. After the due date, release again with --hunts.`];
 }
 
 async function build(

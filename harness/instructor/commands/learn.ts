@@ -35,7 +35,7 @@ export async function learnCommand(
   print('Making a copy with all labs.');
   print('Its bug hunts contain compiled solutions, so keep it to yourself.');
   const labs = allLabs().map(({number}) => number).join();
-  const choice = {...choose(labs), hasHunts: true, isSelfStudy: true, beginsOnShortWay: true};
+  const choice = {...choose(labs), withHunts: allLabs(), isSelfStudy: true, beginsOnShortWay: true};
   const release = nextRelease(choice, undefined);
   try {
     proveContents(release.files, {choice, tell: () => undefined});

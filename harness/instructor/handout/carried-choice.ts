@@ -2,11 +2,13 @@
  * The choice for a release: the instructor's options, on top of those of the last release.
  *
  * Promises: a lab, an unlocked lab or the hunts are never taken back once students have them.
+ * In a class's copy, a lab gets its hunts only from --hunts on this command.
  * Read next: choice.ts; next-release.ts.
  */
 import {isPackedFile} from '../../tutor/hunt/hunted';
 import {readKitFile} from '../../parts/kit-files';
 import type {Course} from '../../scenario/course';
+import {folderOf, isSearched} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ASSISTANT_FILE} from './assistant-page';
 import {ASSISTANTS, choose, filesOf, isUnlocked, unlockedNames} from './choice';
@@ -37,14 +39,30 @@ export function carriedChoice(
   const unlock = [...before === undefined ? [] : unlockedNames(before), ...asked.unlock];
   const chosen = choose(labs, unlock, asked.comments ?? before?.comments);
   const course = asked.courseFor?.(chosen.labs) ?? before?.course;
+  const isSelfStudy = before?.isSelfStudy === true && course === undefined;
+  const hunted = before?.withHunts ?? [];
+  const withHunts = isSelfStudy && (asked.hunts || hunted.length > 0)
+    ? chosen.labs : [...hunted, ...listAskedHunts(asked, chosen)];
   return {
     ...chosen, assistant: asked.assistant ?? before?.assistant ?? chosen.assistant,
     guidance: asked.guidance ?? before?.guidance ?? chosen.guidance,
     hasAnswers: asked.answers ?? before?.hasAnswers,
-    isSelfStudy: before?.isSelfStudy === true && course === undefined,
+    isSelfStudy,
     beginsOnShortWay: before?.beginsOnShortWay === true && course === undefined,
-    hasHunts: asked.hunts || before?.hasHunts === true, ...course === undefined ? {} : {course},
+    withHunts, ...course === undefined ? {} : {course},
   };
+}
+
+/** Lists the labs that this very command names. @throws UnknownLab */
+export function listNamedLabs({labs}: AskedChoice): readonly Lab[] {
+  return labs === undefined ? [] : choose(labs).labs;
+}
+
+/** A hunt contains the solutions of the labs before it, so their hunts give nothing more away. */
+function listAskedHunts(asked: AskedChoice, {labs}: Choice): readonly Lab[] {
+  if (!asked.hunts) return [];
+  const lastNamed = listNamedLabs(asked).findLast(isSearched)?.number ?? Infinity;
+  return labs.filter(({number}) => number <= lastNamed);
 }
 
 /** Copies of earlier kits did not record their options, so their files have to show them. */
@@ -61,6 +79,7 @@ export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>)
       !isUnlocked(chosen, file) && hasFullComments(file, textOf(`skeleton/${file}`)))
     : handout.comments === 'full';
   const page = textOf(ASSISTANT_FILE);
+  const packed = [...files.keys()].filter(isPackedFile);
   return {
     ...chosen, comments: isFull ? 'full' : 'brief',
     guidance: handout?.guidance === 'less' ? 'less' : 'full',
@@ -69,7 +88,8 @@ export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>)
     beginsOnShortWay: handout?.way === 'short',
     assistant: ASSISTANTS.find(one => one === handout?.assistant) ??
       (page === '' ? 'none' : page.includes('be a tutor') ? 'tutor' : 'free'),
-    hasHunts: [...files.keys()].some(isPackedFile), ...course === undefined ? {} : {course},
+    withHunts: chosen.labs.filter(lab => packed.some(file => file.includes(`/${folderOf(lab)}.`))),
+    ...course === undefined ? {} : {course},
   };
 }
 

@@ -20,8 +20,8 @@ export interface Choice {
   readonly comments: Comments;
   readonly guidance: Guidance;
   readonly assistant: Assistant;
-  /** Whether `hunt` is in it: its servers are compiled builds of the reference. */
-  readonly hasHunts?: boolean;
+  /** These labs come with their hunts, if they have any. A hunt runs builds of the reference. */
+  readonly withHunts?: readonly Lab[];
   /** Whether the pages' Questions have their answers. Default: only for self-study. */
   readonly hasAnswers?: boolean | undefined;
   /** True for the copy of `learn`, whose pages speak of no course. */
@@ -94,8 +94,13 @@ export function labNamesIn(text: string): readonly string[] {
 }
 
 /** Labs whose mistakes students can hunt in this copy. */
-export function huntedIn({labs, hasHunts = false}: Choice): readonly Lab[] {
-  return hasHunts ? labs.filter(isSearched) : [];
+export function huntedIn({labs, withHunts = []}: Choice): readonly Lab[] {
+  return labs.filter(lab => isSearched(lab) && withHunts.includes(lab));
+}
+
+/** Labs that have hunts in the kit, but not in this copy. */
+export function listUnhuntedLabs(choice: Choice): readonly Lab[] {
+  return choice.labs.filter(lab => isSearched(lab) && !huntedIn(choice).includes(lab));
 }
 
 /** Names the unlocked labs and parts as `--unlock` takes them, each once. */

@@ -17,7 +17,9 @@ import {SHORT_WAY} from '../../progress/ways';
 import {writeTestCommand} from '../../system/test-command';
 import {assistantNote} from './assistant-page';
 import {CONTENTS_PAGE, findBookPage} from './book/book-pages';
-import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles, scoringOf} from './choice';
+import {
+  absentLabs, filesOf, huntedIn, isUnlocked, listUnhuntedLabs, neededFiles, scoringOf,
+} from './choice';
 import type {Choice} from './choice';
 import {withCourseCap, withCourseTable, withStepPoints} from './course-pages';
 import {stillToWrite} from './finished-files';
@@ -93,7 +95,7 @@ export function handoutPage(choice: Choice): string {
   let text = withCourseTable(page, choice.course, choice.labs);
   if (!offersShortWay(choice)) text = withoutSections(text, 'way');
   const isWhole = absentLabs(choice).length === 0 && notes(choice) === '' &&
-    choice.hasHunts === true;
+    listUnhuntedLabs(choice).length === 0;
   const copy = isWhole ? text : introduction(text, choice).split(/^(?=## )/m)
     .map(section => sectionFor(choice, section)).join('').replace(/\n+$/, '\n');
   return forReader(copy, choice).replaceAll(MARK, '');
@@ -139,8 +141,8 @@ function offersShortWay({labs, isSelfStudy}: Choice): boolean {
 
 /** A page's ending offers only commands and labs that the copy has. */
 function endingFor(choice: Choice, section: string): string {
-  let ending = section;
-  if (huntedIn(choice).length === 0) ending = ending.replace(/^- `npx flotilla hunt .*\n/m, '');
+  let ending = section.replace(/^- `npx flotilla hunt (\w*).*\n/m, (line, word: string) =>
+    (huntedIn(choice).some(({name, number}) => [name, `${number}`].includes(word)) ? line : ''));
   if (!hasCluster(choice)) ending = ending.replace(/^- `npm run cluster .*\n/m, '');
   const [nextLine = ''] = /^Next: .*/m.exec(ending) ?? [];
   const isNextAbsent = absentLabs(choice).some(lab => nextLine.includes(`(../${folderOf(lab)}/`));
@@ -207,13 +209,14 @@ function startSection(section: string, choice: Choice): string {
   return section.replace(/labs\/\d[\w-]*\/README\.md/g, `labs/${folderOf(first)}/README.md`);
 }
 
-function withExamples(text: string, {labs}: Choice): string {
+function withExamples(text: string, choice: Choice): string {
+  const {labs} = choice;
   const shown = labs.at(-1);
   const section = text.replace(/(npm run coverage -- )\w+/g, `$1${labs[0]?.name ?? ''}`)
     .replace(/(flotilla explore )\w+/g,
       `$1${(labs.findLast(isSearched) ?? labs.findLast(isPlayed))?.name ?? ''}`)
     .replace(/(flotilla quiz )election\b/g, `$1${labs.findLast(isAsked)?.name ?? ''}`)
-    .replace(/(flotilla hunt )commit\b/g, `$1${labs.findLast(isSearched)?.name ?? ''}`)
+    .replace(/(flotilla hunt )commit\b/g, `$1${huntedIn(choice).at(-1)?.name ?? ''}`)
     .replace(/(flotilla play )election\b/g, `$1${playedIn(labs)?.name ?? ''}`);
   if (shown === undefined || labs.some(({name}) => name === EXAMPLE)) return section;
   const firstPart = shown.parts?.[0];

@@ -11,6 +11,7 @@ import path from 'node:path';
 import {root} from '../../host/register.js';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {WrongUse} from '../../system/wrong-use';
 
 /** Compiled files by their names: 'log.ts'. */
 export type Builds = Readonly<Record<string, string>>;
@@ -54,6 +55,9 @@ export function unpack(text: string): HuntedLab {
   return JSON.parse(Buffer.from(text, 'base64').toString('utf8')) as HuntedLab;
 }
 
-/** The mistakes that a students' copy has. */
-export const inThisCopy: HuntedLabs = lab =>
-  unpack(fs.readFileSync(path.join(root, packedFileOf(lab)), 'utf8'));
+/** The mistakes that a students' copy has. @throws WrongUse */
+export const inThisCopy: HuntedLabs = lab => {
+  const file = path.join(root, packedFileOf(lab));
+  if (fs.existsSync(file)) return unpack(fs.readFileSync(file, 'utf8'));
+  throw new WrongUse(`your course has not released the hunts of lab ${lab.number} yet`);
+};

@@ -71,9 +71,9 @@ describe('after the move of folders', () => {
 
   it('a course keeps the hunts of its last release', () => {
     const files = filesOfRelease(3);
-    expect(choiceBehind({files, labs: [1, 2, 3]}).hasHunts).to.equal(false);
+    expect(choiceBehind({files, labs: [1, 2, 3]}).withHunts).to.deep.equal([]);
     files.set('harness/hunt/packed/3-replication.txt', Buffer.alloc(0));
-    expect(choiceBehind({files, labs: [1, 2, 3]}).hasHunts).to.equal(true);
+    expect(choiceBehind({files, labs: [1, 2, 3]}).withHunts).to.have.lengthOf(1);
   });
 
   it('an update by git or by zip removes the former declaration', () => {

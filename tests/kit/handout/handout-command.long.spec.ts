@@ -47,11 +47,15 @@ describe('a copy from npm run handout', () => {
 
   function handOut(folder: string, zone: string, proof: readonly string[]): Ran {
     fs.mkdirSync(at(folder));
-    return flotilla(['handout', '--out', at(folder, 'kit'), ...words, ...proof], {TZ: zone});
+    return flotilla(
+      ['handout', '--out', at(folder, 'kit'), '--policy', at('policy.json'), ...words, ...proof],
+      {TZ: zone});
   }
 
   before(() => {
     parent = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-handout-'));
+    // Lab 5 runs on compiled solutions of labs 3 and 4.
+    fs.writeFileSync(at('policy.json'), JSON.stringify({labs: {3: {points: 0}, 4: {points: 0}}}));
     // ../install/installed-kit.long.spec.ts proves a copy in every run.
     made = handOut('one', 'Pacific/Kiritimati',
       bySize({usual: ['--no-proof'], full: ['--proof', 'quick']}));
@@ -220,7 +224,7 @@ describe('npm run handout', () => {
 
   it('leaves nothing half done when something fails on the way', () => {
     const {code, err} = flotilla(
-      ['handout', '--out', at('kit'), '--labs', '2', '--no-proof'], {PATH: parent});
+      ['handout', '--out', at('kit'), '--labs', '1', '--no-proof'], {PATH: parent});
     expect(err).to.equal('flotilla: git is needed to make a repository\n');
     expect(code).to.equal(2);
     expect(fs.readdirSync(parent)).to.deep.equal([]);

@@ -73,7 +73,7 @@ describe('the line about compiled solutions', () => {
   });
 
   it('names omitted labs, and the labs in hunts', () => {
-    expect(describeRecoverable({...choose('1,2,5'), hasHunts: true}))
+    expect(describeRecoverable({...choose('1,2,5'), withHunts: choose('5').labs}))
       .to.include(': labs 3, 4 (omitted, but needed); labs 1, 3, 4, 5 (hunts).');
   });
 });

@@ -8,7 +8,7 @@ import {handoutPage, labPage, studentReadme} from '../../../harness/instructor/h
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 
 describe('a copy for self-study', () => {
-  const inCourse = {...choose('0-13'), hasHunts: true};
+  const inCourse = {...choose('0-13'), withHunts: choose('3-5').labs};
   const alone = {...inCourse, isSelfStudy: true};
 
   it('speaks of no course', () => {

@@ -46,7 +46,7 @@ describe('the short way in a copy\'s pages', () => {
 
   for (const [kind, choice] of [
     ['lacks one of its labs', {...choose('1-5'), isSelfStudy: true}],
-    ['is for a course', {...choose('0-13'), hasHunts: true}],
+    ['is for a course', {...choose('0-13'), withHunts: choose('3-5').labs}],
   ] as const) {
     it(`is not mentioned in a copy that ${kind}`, () => {
       expect(handoutPage(choice) + studentReadme(choice)).to.not.match(/short\sway/i);

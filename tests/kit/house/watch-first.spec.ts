@@ -27,7 +27,7 @@ describe('the page of a lab', () => {
       const offers = (command: string) => text.includes(`flotilla ${command} ${lab.name}\``);
       expect(['play', 'quiz', 'hunt'].map(offers))
         .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);
-      const withoutHunts = {...choose('0-13'), hasHunts: false};
+      const withoutHunts = choose('0-13');
       for (const page of pages) expect(labPage(page, withoutHunts)).to.not.include('flotilla hunt');
     });
   }
@@ -45,7 +45,7 @@ describe('the page of a lab', () => {
   }
 
   it('offers no hunt and links no lab that its copy lacks', () => {
-    const choice = {...choose('3'), hasHunts: false};
+    const choice = choose('3');
     const page = labPage(readKitFile('labs/3-replication/README.md'), choice);
     expect(page).to.include('flotilla quiz').and.not.include('flotilla hunt');
     expect(page).to.match(/\nNext: Lab 4: Commit, if your course hands it out\.\n$/);

@@ -80,7 +80,8 @@ describe('a site', () => {
 
   it('is said to have the solutions that its zip has', () => {
     expect(describeSolutions(choose('1-5')).join()).to.include('passed the check');
-    expect(describeSolutions({...choose('1-5'), hasHunts: true}).join()).to.include('(hunts)');
+    expect(describeSolutions({...choose('1-5'), withHunts: choose('3').labs}).join())
+      .to.include('(hunts)');
     expect(describeSolutions(choose('1-5', ['1']))).to.deep.equal(
       ['It has the solutions of the unlocked labs: 1.']);
   });

@@ -87,8 +87,9 @@ function release(machine: Machine): ReadonlyMap<string, Uint8Array> {
     '--due', `${LAB.number}=2026-10-16 23:59`,
   ]);
   const file = path.join(course, 'course.json');
+  const settings = JSON.parse(fs.readFileSync(file, 'utf8')) as {labs: object};
   fs.writeFileSync(file, JSON.stringify({
-    ...JSON.parse(fs.readFileSync(file, 'utf8')) as object,
+    ...settings, labs: {...settings.labs, 2: {points: 0}},
     name: 'Raft', seeds: 1, hiddenSeeds: {count: 0, secret: 'the same everywhere'},
     late: {penaltyPerDay: 0.1},
   }));

@@ -25,6 +25,9 @@ export const FAULTS: Readonly<Record<string, string>> = {
   'election.ts': '5 no-timer-on-grant',
 };
 
+/** Lab 7b asks for these methods of the log. No hunt calls them, so its builds lack their code. */
+const SNAPSHOT_METHODS = /^( {2}(?:discardThrough|resetTo)\(.*\{)\r?\n[^]*?^ {2}\}/gm;
+
 const made = new Map<number, HuntedLab>();
 
 /** Makes them once in a process. */
@@ -43,7 +46,8 @@ function makeLab(lab: number): HuntedLab {
   };
   const textOf = (file: string, mistakes: readonly Mutant[]): string =>
     [...mistakes, mutantNamed(FAULTS[file]!)].reduce(
-      edited, fs.readFileSync(path.join(root, 'reference', file), 'utf8'));
+      edited, fs.readFileSync(path.join(root, 'reference', file), 'utf8'))
+      .replace(SNAPSHOT_METHODS, '$1 throw new Error(\'a hunt has no snapshots\'); }');
   // A copy without later labs shall not have their files.
   const present = filesOf(withNeeded([findLab(String(lab))])).map(({file}) => file);
   const right = Object.fromEntries(present.filter(file => Object.hasOwn(FAULTS, file))

@@ -2,6 +2,7 @@
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
+import {readKitFile} from '../../../../harness/parts/kit-files';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import type {EditedKit} from './edited-kit';
@@ -37,7 +38,6 @@ export function writeReaderFiles(kit: EditedKit): void {
     if (name !== undefined) kit.write(`skeleton/${name}`, text);
   }
   kit.write('begun/log.ts', kit.read('reference/log.ts'));
-  kit.write('skeleton/tests/log.test.ts', kit.read('reference/tests/log.test.ts'));
   kit.type('npx flotilla course new ../course --zone UTC --students roster.csv');
   kit.type('npx flotilla course grade 3 download.zip --course ../course');
   kit.type('npm run grade -- submissions --policy policy.json --roster roster.csv --out parts');
@@ -48,5 +48,8 @@ export function resetOutputs(kit: EditedKit, line: string): void {
   for (const output of OUTPUTS) removeFolder(kit.at(output));
   // A later line counts the answers to the last exam.
   if (/^(quiz --|course )exam/.test(line)) removeFolder(kit.at('exam'));
+  // A student has written her tests of the log, and an instructor publishes the bare skeleton.
+  const folder = /^(site|handout) /.test(line) ? 'skeleton' : 'reference';
+  kit.write('skeleton/tests/log.test.ts', readKitFile(`${folder}/tests/log.test.ts`));
   copyFolder(kit.at('parts'), kit.at('results'));
 }
