@@ -9,7 +9,7 @@
 import {groupedBy} from '../system/grouped-by';
 import type {ScoredTest} from './points';
 
-/** `course new` and `learn` give these labs step points. Their last steps hold most points. */
+/** These labs have step points by default, because their last steps hold most points. */
 export const USUAL_STEP_LABS: readonly number[] = [3, 4, 5, 7];
 
 /** Empty functions pass the tests that expect no change, so a step pays only above this share. */

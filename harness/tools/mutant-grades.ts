@@ -11,7 +11,8 @@ import {findingOf} from '../instructor/grader/engine/finding';
 import {labFound} from '../instructor/grader/engine/lab-found';
 import {tasksOf} from '../instructor/grader/engine/tasks';
 import type {Task} from '../instructor/grader/engine/tasks';
-import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../instructor/points/policy';
+import {DEFAULT_POLICY} from '../instructor/points/policy';
+import {DEFAULT_CAP} from '../scenario/default-rules';
 import type {Policy} from '../instructor/points/policy';
 import {labGrade} from '../instructor/points/settle-lab';
 import {safetyBrokenBy} from '../instructor/points/safety';
@@ -51,7 +52,7 @@ export interface FullGrade {
 
 const POLICY: Policy = {
   ...DEFAULT_POLICY, hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0},
-  safety: {labAtMost: NEW_COURSE_CAP},
+  safety: {labAtMost: DEFAULT_CAP},
 };
 
 type Results = Map<Task, ScenarioResult>;

@@ -5,7 +5,7 @@
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
  */
 import type {CaseResult, ResultsByCase} from '../../tests/kit/mutants/baselines/baseline';
-import {NEW_COURSE_CAP} from '../instructor/points/policy';
+import {DEFAULT_CAP} from '../scenario/default-rules';
 import {percent} from '../scenario/course';
 import type {Protection} from '../world/lab-failure';
 import type {FullGrade} from './mutant-grades';
@@ -58,12 +58,12 @@ export interface GoalReport {
 /** The cap is a promise, so one harmful mutant above it is a fault. */
 export function judgeCap(rows: readonly MutantRow[]): GoalReport {
   const {data} = byHarm(rows);
-  const uncapped = data.filter(row => keptAtMost(row) > NEW_COURSE_CAP);
+  const uncapped = data.filter(row => keptAtMost(row) > DEFAULT_CAP);
   return {
     isMet: uncapped.length === 0,
     lines: [
       `Harm data: ${uncapped.length} of ${data.length} keep more than ` +
-        `${percent(NEW_COURSE_CAP)} (goal: none).`,
+        `${percent(DEFAULT_CAP)} (goal: none).`,
       ...uncapped.map(missLine),
     ],
   };
@@ -110,7 +110,7 @@ function byHarm(rows: readonly MutantRow[]): Readonly<Record<Protection, readonl
 
 /** A mutant that was only seen to break a rule which protects data keeps the cap at most. */
 function keptAtMost({kept, safetyBroken = []}: MutantRow): number {
-  return kept ?? (safetyBroken.length > 0 ? NEW_COURSE_CAP : 1);
+  return kept ?? (safetyBroken.length > 0 ? DEFAULT_CAP : 1);
 }
 
 function keepsEnough({kept = 0}: MutantRow): boolean {

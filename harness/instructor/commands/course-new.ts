@@ -27,22 +27,21 @@ import {journalFile} from '../journal/journal';
 import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
 import {readGivenFile} from '../people/lists/given-file';
-import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../points/policy';
+import {DEFAULT_POLICY, dueDatesIn} from '../points/policy';
 import type {Policy} from '../points/policy';
-import {WALL_TIME} from '../points/policy-file';
+import {readPolicy, WALL_TIME} from '../points/policy-file';
 import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
+import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs} from '../../scenario/labs';
 import {nameNumbers} from '../../scenario/step-point-words';
-import {USUAL_STEP_LABS} from '../../scenario/step-points';
-import {hasStepForEveryTest} from '../../scenario/test-step';
 import {copyFolder} from '../../system/copy-folder';
 import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {dueDateFrom} from './course-adjust';
 import {CourseChange} from './course-reports';
-import {policyAsked, wholeLab} from './grade-options';
+import {wholeLab} from './grade-options';
 
 export interface NewCourseOptions {
   readonly name?: string;
@@ -135,7 +134,8 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const lastYear = from === undefined ? undefined : readLastYear(from);
   const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
   const rubric = lastYear && readCarriedRubric(from!);
-  const policy = policyFor(options, (lastYear ?? old)?.policy);
+  // The rules go into course.json, so that the instructor sees them and older kits apply them.
+  const policy = withDefaultRules(policyFor(options, (lastYear ?? old)?.policy), old?.policy);
   const teamFiles = old === undefined ? [] : makeTeamFiles(old.grades.people);
   const teams = Object.fromEntries(teamFiles.map(file => [file.range, file.name]));
   const paths = writeNewCourse(folder, {
@@ -198,7 +198,7 @@ function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): s
     return !isNextYear ? [] : ['It has the old course\'s rules and tests, and a new secret. ' +
       'Dates, students, gradebook columns, unlocked labs and hunts were not copied.'];
   }
-  const policy = policyAsked(file);
+  const policy = readPolicy(file, allLabs());
   const reused = [
     ...policy.hiddenSeeds.secret === DEFAULT_POLICY.hiddenSeeds.secret ? [] : ['secret'],
     ...dueDatesIn(policy).length === 0 ? [] : ['due dates'],
@@ -211,12 +211,10 @@ function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): s
 function policyFor(
   {zone, due = [], policy: file}: NewCourseOptions, old: Policy | undefined,
 ): Policy {
-  const base = file === undefined && old !== undefined ? old : policyAsked(file);
+  const base = file === undefined ? old ?? DEFAULT_POLICY : readPolicy(file, allLabs());
   // A zone changes how days are counted, so old results get one only on request.
   const timeZone = zone ?? base.timeZone ?? (old === undefined ? machineZone() : undefined);
-  // A course that is taken over keeps its grades and its rules.
-  const rules = old === undefined ? withNewCourseRules(base) : base;
-  const policy = {...rules, ...timeZone === undefined ? {} : {timeZone}};
+  const policy = {...base, ...timeZone === undefined ? {} : {timeZone}};
   const dated = due.map(text => {
     const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
       refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);
@@ -229,22 +227,7 @@ function policyFor(
   return {...policy, labs: {...base.labs, ...Object.fromEntries(dated)}};
 }
 
-function withNewCourseRules(policy: Policy): Policy {
-  const {safety, stepPoints = listUsualStepLabs()} = policy;
-  return {...policy, safety: {labAtMost: NEW_COURSE_CAP, ...safety}, stepPoints};
-}
-
-/** An instructor's kit may lack one of these labs, or have another in its place. */
-function listUsualStepLabs(): readonly number[] {
-  const withSteps = allLabs().filter(hasStepForEveryTest).map(({number}) => number);
-  return USUAL_STEP_LABS.filter(number => withSteps.includes(number));
-}
-
-function notesOnStepPoints({stepPoints}: Policy): readonly string[] {
-  if (stepPoints === undefined) {
-    return ['The old course had no step points. To let finished steps earn their share, add ' +
-      `"stepPoints": [${listUsualStepLabs().join(', ')}] to course.json.`];
-  }
+function notesOnStepPoints({stepPoints = []}: Policy): readonly string[] {
   if (stepPoints.length === 0) return [];
   return [`In ${nameNumbers('lab', stepPoints)}, finished steps earn their share: see ` +
     '"stepPoints" in course.json.'];

@@ -6,13 +6,15 @@
  * is in the one journal of the results before any report is written.
  * Read next: journal/merge.ts; journal/one-journal.ts.
  */
+import fs from 'node:fs';
 import path from 'node:path';
 import {studentsOf} from '../points/grade';
 import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
+import {findGradedRules, isDefaultPolicy} from '../journal/graded-rules';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
-import type {JournalLine} from '../journal/journal';
+import type {JournalLine, RunLine} from '../journal/journal';
 import {copyKeptFiles, keptFolderWithin, readNamedChecksums} from '../journal/kept-files';
 import {renewedPolicy, settleBy} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
@@ -22,6 +24,7 @@ import {gatherInto} from '../journal/one-journal';
 import {pointsByStudent} from '../points/point-changes';
 import {linesOfRoster} from '../people/roster-correction';
 import {tidy} from '../../report/look';
+import {turnsRuleOn} from '../../scenario/default-rules';
 import {counted} from '../../world/text-layout';
 import {FolderInUse} from '../../system/folder-lock';
 import {refuseLostPoints} from './extra-notes';
@@ -56,7 +59,7 @@ async function mergeAndLeave(
   const file = journalFile(reporting.outFolder);
   const {outFolder} = reporting;
   const asked = options.policy === undefined ? undefined
-    : {policy: policyAsked(options.policy), policyFile: options.policy};
+    : {policy: policyAsked(options.policy, outFolder, ...folders), policyFile: options.policy};
   if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
   if (options.lab !== undefined && options.roster === undefined) {
     throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
@@ -66,8 +69,9 @@ async function mergeAndLeave(
   const before = pointsByStudent(classGradesInFolder(outFolder));
   try {
     const first = merge(sources, {...asked, outFolder});
-    const edited = asked === undefined ? policyEditedSince(first.run, outFolder) : undefined;
-    const from = asked ?? edited ?? renewedPolicy(first.run, outFolder);
+    const decided = asked ?? policyWithRulesOf(outFolder, first.run);
+    const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
+    const from = decided ?? edited ?? renewedPolicy(first.run, outFolder);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     keep(file, sources, {from, lines});
@@ -92,6 +96,26 @@ async function mergeAndLeave(
     }
     throw error;
   }
+}
+
+/**
+ * A shard that began in an empty folder has the default rules, although the term may lack them.
+ * Its policy is then decided again, for the folder that it is merged into.
+ *
+ * @throws WrongUse
+ */
+function policyWithRulesOf(outFolder: string, run: RunLine): PolicyFrom | undefined {
+  const graded = findGradedRules(outFolder);
+  if (graded === undefined || !turnsRuleOn(graded, run.policy)) return undefined;
+  const {policyFile} = run;
+  if (policyFile === undefined && isDefaultPolicy(run)) {
+    return {policy: policyAsked(undefined, outFolder)};
+  }
+  if (policyFile !== undefined && fs.existsSync(policyFile)) {
+    return {policy: policyAsked(policyFile, outFolder), policyFile};
+  }
+  throw new WrongUse('the new results have a safety cap or step points that the earlier ones ' +
+    'lack, and their policy\'s file is not here: name it with --policy');
 }
 
 /** Writes all that was merged, and the policy, into one journal. */

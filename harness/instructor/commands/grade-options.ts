@@ -5,11 +5,12 @@
  * Read next: grade-setup.ts; grade-one-setup.ts; gradescope.ts.
  */
 import path from 'node:path';
-import {findCourseFolder} from '../course-folder/course';
+import {coursePaths, findCourseFolder} from '../course-folder/course';
 import {minutesIn, momentWith, offsetMs} from '../points/calendar';
 import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy, readRules} from '../points/policy-file';
+import {policyInFolder} from '../journal/graded-rules';
 import {editedPolicy, lastPolicyIn, withTodaysRules} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {courseSpecFiles} from '../../scenario/course-tests';
@@ -77,9 +78,16 @@ export function wholeLab(named: string, option: string): Lab {
   throw new WrongUse(`labs are graded whole: say ${option} ${lab.number}, not ${named}`);
 }
 
-/** `--policy`. */
-export function policyAsked(file: string | undefined): Policy {
-  return file === undefined ? DEFAULT_POLICY : readPolicy(file, allLabs());
+/**
+ * `--policy`, with the default rules that it omits. A course.json also goes by its own results.
+ *
+ * @param results the places whose grades the policy will count, the one that decides first.
+ */
+export function policyAsked(file: string | undefined, ...results: readonly string[]): Policy {
+  if (file === undefined) return policyInFolder(DEFAULT_POLICY, ...results);
+  const isCourse = path.basename(file) === COURSE_FILE;
+  const ofCourse = isCourse ? [coursePaths(path.dirname(file)).resultsFolder] : [];
+  return policyInFolder(readPolicy(file, allLabs()), ...results, ...ofCourse);
 }
 
 /** The course.json around the current folder, for commands that have no `--course`. */
@@ -103,14 +111,15 @@ export interface PolicyHere extends PolicyFrom {
 /** `--policy`, or what the results in this folder went by last. */
 export function policyHere(file: string | undefined, outFolder: string): PolicyHere {
   if (file !== undefined) {
-    const policy = policyAsked(file);
+    const policy = policyAsked(file, outFolder);
     refuseLostPoints(policy, file, outFolder);
     return {policy, policyFile: file, notes: []};
   }
   const last = lastPolicyIn(outFolder);
-  if (last === undefined) return {policy: DEFAULT_POLICY, notes: []};
+  if (last === undefined) return {policy: policyAsked(undefined, outFolder), notes: []};
   const notes = ['Policy: as in the last run; --policy names another'];
-  return policyEditedSince(last, outFolder) ?? {...withTodaysRules(last, outFolder), notes};
+  const here = policyEditedSince(last, outFolder) ?? {...withTodaysRules(last, outFolder), notes};
+  return {...here, policy: policyInFolder(here.policy, outFolder)};
 }
 
 /** The last policy's file as it is now; undefined unless it was edited. */

@@ -6,11 +6,9 @@
 import path from 'node:path';
 import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
-import {root} from '../../host/register.js';
-import {USUAL_STEP_LABS} from '../../scenario/step-points';
 import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
-import {DEFAULT_POLICY, digestOf, hasOpenSeeds, NEW_COURSE_CAP} from '../points/policy';
+import {hasOpenSeeds} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
@@ -22,7 +20,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
 import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
-import {troubleOf, unsafeLabs} from '../reports/remarks';
+import {troubleOf} from '../reports/remarks';
 import {findGradebook, FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
 import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
@@ -41,8 +39,6 @@ import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 const UNCLEAR_FILES_TOLD = 10;
-/** This file has the cap and the step points of a new course. */
-const SHIPPED_POLICY = path.join(root, 'docs', 'examples', 'policy.json');
 
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
@@ -131,39 +127,12 @@ export function sayWhatIsNext(
   {run, grades}: Pick<ClassGrades, 'run' | 'grades'>, {look, outFolder}: Reporting,
   {doubts, isInEarnest = true}: Ending,
 ): void {
-  // A policy that sets the cap to 1 has decided against it.
-  const hasDecided = run.policy.safety?.labAtMost !== undefined;
-  const unsafeCount = grades.filter(grade => unsafeLabs(grade).length > 0).length;
-  if (!hasDecided && unsafeCount > 0) print(...describeMissingCap(unsafeCount, run));
   if (isInEarnest && hasOpenSeeds(run.policy, run.policyDigest)) {
     print(paintFor(look).dim(OPEN_SEEDS));
   }
   if (run.shard !== undefined || grades.length === 0) return;
   print(nameGradesFile(outFolder, doubts));
   print(`Open ${classPagePath(outFolder)}`);
-}
-
-function describeMissingCap(unsafeCount: number, run: ClassGrades['run']): readonly string[] {
-  const percent = Math.round(100 * NEW_COURSE_CAP);
-  return [
-    `${counted(unsafeCount, 'submission')} can lose data, and no cap applies. ` +
-      `A new course would cap such a lab at ${percent} % of its points. ` +
-      'It would also give step points for the finished steps of an unfinished lab.',
-    explainHowToGetCourseRules(run),
-    'Both rules also apply to the labs that you graded into this folder earlier.',
-  ];
-}
-
-function explainHowToGetCourseRules(run: ClassGrades['run']): string {
-  const {policy, policyDigest, policyFile} = run;
-  // Older journals have a policy without the name of its file.
-  const hasPolicy = policyFile !== undefined || policyDigest !== digestOf(DEFAULT_POLICY);
-  if (!hasPolicy) {
-    return `To get both, copy ${pathForCaller(SHIPPED_POLICY)}, and name your copy with --policy.`;
-  }
-  const labs = policy.stepPoints ?? USUAL_STEP_LABS;
-  return 'To get both, your policy file (--policy) needs these fields: ' +
-    `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}, "stepPoints": [${labs.join(', ')}]}`;
 }
 
 /** A gradebook may lack some students and labs, so it is not said to have the grades. */

@@ -11,7 +11,7 @@ import {defaultJobs, JOBS_MAX} from '../grader/default-jobs';
 import {isCalled} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
 import {
-  isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, SAMPLE_POLICY, samplesFolder,
+  isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder,
 } from '../grader/make-samples';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {recordWorksheet} from '../reports/formats/moodle-record';
@@ -37,7 +37,6 @@ import {parseShard, shardFrom} from '../grader/shards';
 import {tidy} from '../../report/look';
 import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
 import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
-import type {PolicyHere} from './grade-options';
 import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList} from '../people/name-list';
@@ -110,7 +109,7 @@ export function setUp(
   const isSample = named === undefined || isSamplesFolder(path.resolve(named));
   const folder = isSample ? samplesFolder() : path.resolve(named);
   const options = isSample ? besideRealClass(given) : given;
-  const {policy: asked, notes: ofPolicy, ...from} = choosePolicy(options, {isSample});
+  const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const classList = course?.classList ?? [];
   const sources = {folder, roster: options.roster, policy: asked, classList};
@@ -177,13 +176,6 @@ function chooseWarnings(notes: readonly string[], filter: ForgottenFilter): read
 function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 'verdictsFolder'> {
   if (verdicts === undefined || dryRun === true) return {};
   return {verdictsFolder: makeWritableFolder(verdicts, 'keep verdicts in')};
-}
-
-function choosePolicy(
-  {policy, out}: GradeOptions, {isSample}: Pick<Setup, 'isSample'>,
-): PolicyHere {
-  const here = policyHere(policy, path.resolve(out));
-  return isSample && here.policyFile === undefined ? {policy: SAMPLE_POLICY, notes: []} : here;
 }
 
 function withAliases(names: ReadonlySet<string>, filter: ForgottenFilter): ReadonlySet<string> {

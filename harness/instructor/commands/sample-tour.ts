@@ -10,7 +10,7 @@ import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
 import {roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
-import {NEW_COURSE_CAP} from '../points/policy';
+import {DEFAULT_CAP} from '../../scenario/default-rules';
 import {alignColumns, wrap} from '../../world/text-layout';
 import {troubleOf} from '../reports/remarks';
 import type {ProgressWords} from './grade-progress';
@@ -49,8 +49,8 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
   const rows = [['what we planted, and what the grader found'], ...linesByRow]
     .flatMap((lines, row) => hangLines(heads[row]!, lines, indent));
   const hasCap = grades.some(({labs}) => labs.some(({capped}) => capped !== undefined));
-  const share = Math.round(100 * NEW_COURSE_CAP);
-  const cap = `As in a new course, a lab that can lose data is capped at ${share} % of its worth.`;
+  const share = Math.round(100 * DEFAULT_CAP);
+  const cap = `By default, a lab that can lose data is capped at ${share} % of its worth.`;
   return hasCap ? [...rows, '', cap] : rows;
 }
 

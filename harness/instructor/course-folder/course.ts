@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {realFolder} from '../../host/folders.js';
+import {policyInFolder} from '../journal/graded-rules';
 import {journalFile} from '../journal/journal';
 import {readJson} from '../points/json-text';
 import type {Policy} from '../points/policy';
@@ -97,7 +98,8 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   if (!fs.existsSync(paths.file)) throw new WrongUse(`there is no ${COURSE_FILE} in "${folder}"`);
   returnToOwnerAtExit(paths.folder);
   refreshKitLink(paths.folder);
-  const policy = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
+  const stated = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
+  const policy = policyInFolder(stated, paths.resultsFolder);
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
   return {
     ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,

@@ -8,13 +8,10 @@ import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
 import {allLabs, needsOf} from '../../scenario/labs';
-import {USUAL_STEP_LABS} from '../../scenario/step-points';
 import {listFilesDeep} from '../../system/folder-entries';
 import {isFolder, rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
-import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../points/policy';
-import type {Policy} from '../points/policy';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
 interface Edit {
@@ -43,13 +40,6 @@ function beyondLab(last: number): readonly string[] {
 
 /** The labs that somebody in the class has begun, as `--lab` names them. */
 export const SAMPLE_LABS: readonly string[] = ['1', '2', '3', '4', '5', '6', '7'];
-
-/** The samples get the safety cap and the step points of a new course, unless a policy is named. */
-export const SAMPLE_POLICY: Policy = {
-  ...DEFAULT_POLICY,
-  safety: {labAtMost: NEW_COURSE_CAP},
-  stepPoints: USUAL_STEP_LABS,
-};
 
 const LAST_LAB_DUE = 4;
 const FINISHED_SAMPLE = 'ines-all-labs';

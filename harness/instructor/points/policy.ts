@@ -7,6 +7,7 @@
  */
 import crypto from 'node:crypto';
 import type {Languages} from '../../programs/languages';
+import type {ScoringRules} from '../../scenario/default-rules';
 import {gradesSnapshots, leftOutLabs} from './left-out-labs';
 
 /** A kit refuses a journal with a newer version of the rules. */
@@ -104,7 +105,7 @@ export interface ExtraLine {
   readonly questions: number;
 }
 
-export interface Policy {
+export interface Policy extends ScoringRules {
   /**
    * The version of the kit's own rules: rule-changes.ts lists what each has changed. No file states
    * this field, and the oldest journals lack it. A stored policy is settled by its own version, so
@@ -129,10 +130,6 @@ export interface Policy {
   readonly compiledLabs?: readonly number[];
   /** Whether the released copies test snapshots, if the points say otherwise. No file states it. */
   readonly hasSnapshots?: boolean;
-  /** The share of its points that a lab or a part keeps at most, if it harms data. */
-  readonly safety?: {readonly labAtMost?: number};
-  /** In these labs, the public tests earn at least their step points. */
-  readonly stepPoints?: readonly number[];
   /** The languages in which lab 12 may be written. The default is Python and Go. */
   readonly languages?: Languages;
   /** By whose clock days are counted: 'Europe/Berlin'. */
@@ -168,9 +165,7 @@ export interface ColumnPolicy {
   readonly lab?: number;
 }
 
-/** `course new` sets `safety.labAtMost` to this. Without a policy there is no cap. */
-export const NEW_COURSE_CAP = 0.7;
-
+/** The cap and the step points depend on the folder, so `withDefaultRules` adds them. */
 export const DEFAULT_POLICY: Policy = {
   rulesVersion: RULES_VERSION,
   labs: {},

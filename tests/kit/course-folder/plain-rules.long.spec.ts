@@ -17,6 +17,7 @@ import {linesOfRoster} from '../../../harness/instructor/people/roster-correctio
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import type {GradeOptions, Setup} from '../../../harness/instructor/commands/grade-setup';
+import {withDefaultRules} from '../../../harness/scenario/default-rules';
 import {foundLab, foundLine, madeRun, standingFrom} from '../grade/run/made-grades';
 import {dueOn, gradeWithFake, handedInOn, printedBy, TrialCourse} from './trial-course';
 
@@ -172,7 +173,7 @@ describe('plain grade', () => {
     await gradeWithFake(samples);
     trial.handIn('class/a', 10);
     const real = setUp(trial.at('class'), {out: trial.at('results')});
-    expect(policyForWorkers(real.run)).to.deep.equal(DEFAULT_POLICY);
+    expect(policyForWorkers(real.run)).to.deep.equal(withDefaultRules(DEFAULT_POLICY));
   });
 
   it('drops the samples from the journal of an earlier kit', () => {

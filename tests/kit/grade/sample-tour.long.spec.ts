@@ -65,7 +65,7 @@ describe('npm start', () => {
     expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Found: +Labs 1 to 4: not written/m);
   });
 
-  it('grades with the cap of a new course, which no real class inherits', () => {
+  it('grades with the default cap, and leaves no policy to a real class', () => {
     expect(read('results/journal.jsonl')).to.include('"safety":{"labAtMost":0.7}');
     expect(lastPolicyIn(path.join(folder, 'results'))).to.equal(undefined);
   });

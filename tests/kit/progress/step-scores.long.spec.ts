@@ -10,7 +10,8 @@ import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {inMacrotask} from '../../../harness/host/macrotask';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_CAP} from '../../../harness/scenario/default-rules';
 import {USUAL_STEP_LABS} from '../../../harness/scenario/step-points';
 import {pointsAtHome} from '../../../harness/scenario/home-score';
 import {findGraded} from '../../../harness/scenario/labs';
@@ -54,7 +55,7 @@ interface Percents {
 
 function scoreBothWays({lab}: NamedLab, results: readonly ScenarioResult[]): Percents {
   const score = (stepPoints: readonly number[]): number => {
-    const policy = {...DEFAULT_POLICY, safety: {labAtMost: NEW_COURSE_CAP}, stepPoints};
+    const policy = {...DEFAULT_POLICY, safety: {labAtMost: DEFAULT_CAP}, stepPoints};
     return Math.round(100 * pointsAtHome(results, courseFrom(policy, [lab])) / addPoints(results));
   };
   return {plain: score([]), withSteps: score(USUAL_STEP_LABS)};
