@@ -205,9 +205,9 @@ describe('the build', () => {
     expect(exactVersions(12)).to.deep.equal(['0.3.0', '0.4.0', ...since5]);
     expect(exactVersions(12, 'snapshot-late')).to.deep.equal(since5);
     expect(exactVersions(6, 'read-cut-off')).to.deep.equal(exactVersions(5));
-    expect(exactVersions(6, 'read-old-answer')).to.deep.equal([kitVersion()]);
-    expect(exactVersions(6, 'read-two-minorities')).to.deep.equal([kitVersion()]);
-    expect(exactVersions(2, 'random-streams')).to.deep.equal([kitVersion()]);
+    expect(exactVersions(6, 'read-old-answer')).to.deep.equal(['0.10.0', kitVersion()]);
+    expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(['0.10.0', kitVersion()]);
+    expect(exactVersions(2, 'random-streams')).to.deep.equal(['0.10.0', kitVersion()]);
     expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
 });
