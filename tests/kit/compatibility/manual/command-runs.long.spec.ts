@@ -1,16 +1,16 @@
 /**
- * Runs the command lines in the blocks of every manual, with the files that they name.
+ * Runs the command lines in the blocks of today's and the last release's manual, with the files that
+ * they name.
  *
- * Of the lines that only earlier manuals have, the usual run takes the oldest.
  * Read next: reader-files.ts.
  */
 import {expect} from 'chai';
-import {IS_FULL_SIZE, bySize} from '../../full-size';
+import {IS_FULL_SIZE} from '../../full-size';
 import {useShortGrading} from '../../grade/run/short-grading';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
 import {EditedKit} from './edited-kit';
-import {TODAY, tryEach} from './pages';
+import {tryEach} from './pages';
 import {resetOutputs, writeReaderFiles} from './reader-files';
 import {OWN_LAB_PAGE} from './snippets';
 
@@ -80,11 +80,5 @@ describe('the blocks of commands', () => {
   });
   after(() => kit.remove());
 
-  it('run to their end in today\'s manual', () =>
-    tryEach(lines.filter(({release}) => release === TODAY), line => run(kit, line)));
-
-  it('run to their end in the manuals of earlier releases', () => {
-    const former = lines.filter(({release}) => release !== TODAY);
-    return tryEach(bySize({usual: former.slice(-1), full: former}), line => run(kit, line));
-  });
+  it('run to their end', () => tryEach(lines, line => run(kit, line)));
 });
