@@ -74,7 +74,7 @@ jobs:
           MOODLE: ${{ inputs.moodle }}
           SHARD: ${{ matrix.shard }}/${{ matrix.count }}
         run: |
-          options=(--require-sandbox --require-times)
+          options=()
           if [ -n "$ROSTER" ]; then options+=(--roster "$ROSTER"); fi
           if [ -n "$MOODLE" ]; then options+=(--moodle "$MOODLE"); fi
           sudo "$(command -v node)" harness/cli/flotilla.js course grade "$LABS" "$DOWNLOAD" \

@@ -39,7 +39,7 @@ spec:
           workingDir: /kit
           # A command replaces the image's entry point, so it names the init again.
           command: [tini, --, node, harness/cli/flotilla.js, course, grade, "1", /volume/lab1.zip,
-                    --course, /volume/raft26, --jobs, "2", --require-sandbox, --require-times]
+                    --course, /volume/raft26, --jobs, "2"]
           env:
             # The same as completions above: Kubernetes sets JOB_COMPLETION_INDEX, but not this.
             - name: JOB_COMPLETIONS

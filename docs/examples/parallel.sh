@@ -51,7 +51,7 @@ fi
 failed=0
 parallel --quote --jobs "${JOBS:-4}" --line-buffer --tag ${machines[@]+"${machines[@]}"} \
   node "$kit/harness/cli/flotilla.js" grade "$submissions" --out "$parts" \
-  --shard "{}/$count" --jobs 1 --require-times ${grade[@]+"${grade[@]}"} \
+  --shard "{}/$count" --jobs 1 ${grade[@]+"${grade[@]}"} \
   ::: $(seq "$count") || failed=1
 node "$kit/harness/cli/flotilla.js" grade merge "$parts" --out "$results" \
   ${merge[@]+"${merge[@]}"} || exit

@@ -32,7 +32,7 @@ if [ "${1:-}" = merge ]; then
   exec node harness/cli/flotilla.js grade merge "$parts" --out "$results" "${@:2}"
 fi
 
-read -ra options <<< "--jobs ${SLURM_CPUS_PER_TASK:-1} --require-times ${GRADE_OPTIONS:-}"
+read -ra options <<< "--jobs ${SLURM_CPUS_PER_TASK:-1} ${GRADE_OPTIONS:-}"
 if [ -n "${COURSE:-}" ]; then
   exec node harness/cli/flotilla.js course grade --course "$COURSE" "${options[@]}" "$@"
 fi

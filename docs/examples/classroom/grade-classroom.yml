@@ -114,7 +114,7 @@ jobs:
         env:
           REPOSITORY: ${{ matrix.repository }}
         run: |
-          options=(--require-sandbox --seconds 900)
+          options=(--seconds 900)
           if [ -f kit/policy.json ]; then options+=(--policy kit/policy.json); fi
           sudo env "PATH=$PATH" "GITHUB_OUTPUT=$GITHUB_OUTPUT" \
             node kit/harness/cli/flotilla.js grade-one pushes \

@@ -20,7 +20,7 @@ const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
       selectedBy: 'exam', takesLab: false,
       options: [
         'questions', 'secret', 'roster', 'fileNames', 'labs', 'out', 'requireSandbox',
-        'sandboxAtMost', 'sandboxDeno',
+        'allowUnconfined', 'sandboxAtMost', 'sandboxDeno',
       ],
     },
     {selectedBy: 'answers', options: ['out'], takesLab: false},

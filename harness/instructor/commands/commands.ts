@@ -8,7 +8,8 @@ import {lazily} from '../../cli/command-words';
 import {print} from '../../cli/leave';
 import {collect} from '../../cli/options';
 import {
-  addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, REQUIRE_TIMES,
+  addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, FILE_TIMES,
+  requireTimesOption,
 } from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
@@ -113,7 +114,8 @@ function addGradeCommand(program: Command): void {
     .option('--roster <file>',
       'a CSV file that says whose each submission is, and when it arrived: file, id, name, ' +
       'email, section, submitted_at, excused')
-    .option('--require-times', REQUIRE_TIMES)
+    .option('--file-times', FILE_TIMES)
+    .addOption(requireTimesOption(program))
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)

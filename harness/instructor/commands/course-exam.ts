@@ -25,7 +25,7 @@ import {forgottenIn} from './grade-setup';
 import type {SandboxFlags} from './sandbox-options';
 
 type CourseExamOptions = CourseOption & SandboxFlags &
-  Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'fileNames' | 'out' | 'yes'>;
+  Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'fileNames' | 'out'>;
 
 export async function courseExamCommand(
   download: string, options: CourseExamOptions,

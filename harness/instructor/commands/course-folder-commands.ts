@@ -3,15 +3,15 @@
  *
  * Read next: course-folder/course.ts; each command has a file beside this one.
  */
-import type {Command} from 'commander';
+import type {Command, Option} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
 import {addNamed} from '../../cli/star-names';
 import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'how your platform names files, such as "{email}_{version}_{file}"';
-export const REQUIRE_TIMES = 'stop if late penalties would depend on file dates, which ' +
-  'students can set';
+export const FILE_TIMES = 'let the dates of files decide who is late, although copying changes ' +
+  'them and students can set them';
 export const DROP_TEXT = 'release even if that drops page edits that were released from ' +
   'another clone';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
@@ -75,7 +75,8 @@ function addGradingCommands(course: Command): void {
     .option('--at <time>', 'the time of submission, such as "2026-11-30 18:05"')
     .option('--moodle <file>',
       'fill in this Moodle grading worksheet, and take submission times from it')
-    .option('--require-times', REQUIRE_TIMES)
+    .option('--file-times', FILE_TIMES)
+    .addOption(requireTimesOption(course))
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only show who would get which points, and on which files')
@@ -107,16 +108,21 @@ function addGradingCommands(course: Command): void {
 }
 
 function addRunOptions(command: Command): Command {
-  return addSandboxQuestion(command)
+  return addCodeOptions(command)
     .option('--jobs <count>',
       'number of submissions to grade at once (default: depends on cores and memory)')
     .option('--anyway', 'grade even if the kit suspects a mistake, such as the wrong download')
     .option('--plain', 'no colours or progress bar, ASCII only');
 }
 
-function addSandboxQuestion(command: Command): Command {
-  return addSandboxOptions(command)
-    .option('--yes', 'do not ask before code runs without a secure sandbox');
+/** Scripts may spell out the default. */
+export function requireTimesOption(command: Command): Option {
+  return command.createOption('--require-times').conflicts('fileTimes').hideHelp();
+}
+
+/** These commands ask no question, but scripts may pass --yes. */
+function addCodeOptions(command: Command): Command {
+  return addSandboxOptions(command).addOption(command.createOption('--yes').hideHelp());
 }
 
 function addReplayCommand(course: Command): void {
@@ -128,7 +134,7 @@ function addReplayCommand(course: Command): void {
 
 /** `course replay` and `grade replay` share these. */
 export function addReplayArguments(command: Command): Command {
-  return addSandboxQuestion(command)
+  return addCodeOptions(command)
     .argument('<student>', `${STUDENT}; or a submission's checksum`)
     .argument('[token]', 'a replay token, a .story file, or a lab (default: their first problem)')
     .option('--stand-ins',
@@ -137,7 +143,7 @@ export function addReplayArguments(command: Command): Command {
 }
 
 function addExamCommand(course: Command): void {
-  addSandboxQuestion(addCourseCommand(course, 'exam'))
+  addCodeOptions(addCourseCommand(course, 'exam'))
     .description('make an exam sheet for each student, about their own code')
     .argument('<download>', 'a zip or a folder with the submissions')
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')

@@ -8,6 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {defaultJobs} from '../grader/default-jobs';
 import type {Submission} from '../grader/intake/submission';
+import {areSamples} from '../grader/sample-code';
 import {planSandbox} from '../grader/sandbox-tier';
 import {ListMistake} from '../people/lists/list-mistake';
 import {DEFAULT_POLICY} from '../points/policy';
@@ -32,7 +33,6 @@ import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {checkPointsFolder} from './points-folder';
 import type {QuizOptions} from '../../tutor/quiz/quiz-command';
-import {checkSandbox} from './run-checks';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 import {shellOption} from '../../system/shell-option';
@@ -47,8 +47,6 @@ export interface ExamOptions extends QuizOptions, SandboxFlags {
   readonly roster?: string;
   readonly fileNames?: string;
   readonly labs?: string;
-  /** True if a course need not ask before code runs in a weak sandbox. */
-  readonly yes?: boolean;
 }
 
 /** As many fit on two sides. */
@@ -116,8 +114,7 @@ export async function makeSheets(
   const submissions = all.filter(({name}) => !keptSheets.some(one => one.submission === name));
   print(`Subject: ${counted(handedIn.length, 'submission')} in ${named}`);
   if (kept !== undefined) print(`Exam ${kept.id} keeps ${counted(keptSheets.length, 'sheet')}.`);
-  const sandbox = await planSandbox(sandboxOptions);
-  await checkSandbox(sandbox, {mayAsk: isCourse === true && options.yes !== true});
+  const sandbox = await planSandbox(sandboxOptions, {isAllSamples: () => areSamples(all)});
   if (submissions.length > 0) await controlExam(sandbox);
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.

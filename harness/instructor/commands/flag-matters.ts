@@ -34,7 +34,7 @@ export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
       remedy: `${FLAG_REMEDIES[kind]}${advice}`,
       codedItems,
       ...labs && {labs},
-      // The instructor has agreed to this before the run, and some machines have no other.
+      // Such a run needs the instructor's request, and some machines have no other.
       ...kind === 'sandbox' && {isHarmless: true},
     };
   });

@@ -25,11 +25,13 @@ import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-opt
 import {wholeNumber} from '../../cli/options';
 import {namedAs, naming, notesOnTimes, whoIsWho, withOwnNames} from '../people/who-is-who';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
+import {refuseFileTimes} from './required-times';
+import type {TimeFlags} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
-export interface GradeOneOptions extends SandboxFlags {
+export interface GradeOneOptions extends SandboxFlags, TimeFlags {
   readonly format: string;
   readonly out: string;
   readonly lab?: readonly string[];
@@ -76,25 +78,27 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const renamed = policyNames.rename(withOwnNames(asked, [submission]));
   const policy =
     withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
+  if (options.fileTimes !== true) refuseFileTimes([submission], labs, policy, {isAlone: true});
   const dates = labs.flatMap(({number: lab}) => {
     const dueAt = dueDateAlone(submission, lab, {labs, policy});
     return dueAt === undefined ? [] : [{lab, dueAt}];
   });
   const {forLog, forStudent} = listDateNotices(facts, dates, policy);
-  const {requireSandbox = false, sandboxDeno = false} = settings ?? {};
   return {
     format: {...format, write: grade => format.write(grade, forStudent)},
     outFile: path.resolve(options.out), labs, submission, policy,
-    sandbox: {
-      ...settings?.sandboxAtMost === undefined ? {} : {atMost: settings.sandboxAtMost},
-      ...sandboxAsked({requireSandbox, sandboxDeno, ...options}),
-    },
+    sandbox: sandboxAsked({...sandboxFlagsIn(settings), ...options}),
     ...seconds === undefined ? {} : {seconds},
     notes: [
       ...notesOnWorth(options.lab, policy), ...notesOnFreeTime(policy), ...facts.trouble, ...notes,
       ...notesOnTimes([submission], labs, policy), ...forLog,
     ],
   };
+}
+
+function sandboxFlagsIn(settings: AutograderSettings | undefined): SandboxFlags {
+  const {allowUnconfined, sandboxAtMost, sandboxDeno} = settings ?? {};
+  return definedFields({allowUnconfined, sandboxDeno, sandboxAtMost: sandboxAtMost?.toString()});
 }
 
 /** As `grade` would know it in its folder; but what is said of this one alone counts more. */

@@ -18,9 +18,10 @@ import {NeedsOtherNode} from '../grader/engine/gap-watch';
 import {ControlFailed, explainToStudent} from '../grader/control-result';
 import {isPushed} from '../grader/intake/submission';
 import {gradeSubmission} from '../grader/one-submission';
-import {NoDeno, sandboxLines} from '../grader/sandbox-tier';
+import {howToRunPrograms, NoDeno, sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
 import {tryLanguages} from '../grader/sandbox/language-trial';
+import {ProgramForbidden} from '../grader/sandbox/program-stage';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
@@ -56,6 +57,7 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     if (grade !== undefined) tell(grade);
     const isExpected = [OutOfTime, WrongUse, ControlFailed].some(kind => error instanceof kind);
     print(isExpected ? `Stopped: ${message}` : `The grader failed: ${stack ?? message}`);
+    if (error instanceof ProgramForbidden) print(`To grade it, ${howToRunPrograms()}.`);
   } finally {
     removeFolder(workFolder);
   }

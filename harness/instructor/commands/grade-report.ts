@@ -34,6 +34,7 @@ import {findUploadFiles} from './upload-files';
 import {OPEN_SEEDS} from './grade-options';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
+import {howToRunPrograms} from '../grader/sandbox-tier';
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 
 /** Lines of a list, and tests on one of them. */
@@ -210,7 +211,7 @@ export function notesOnPrograms({grades}: ClassGrades): readonly string[] {
   if (waiting.length === 0) return [];
   return [
     'These submissions for lab 12 are not in TypeScript, and were not graded. Grade their ' +
-      'download again on a machine with sandbox tier 1 or 2:',
+      `download again, and ${howToRunPrograms()}:`,
     ...waiting.map(({submission}) => `  ${submission}`),
   ];
 }

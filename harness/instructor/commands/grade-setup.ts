@@ -48,6 +48,7 @@ import {
   withOwnNames, withWorksheet,
 } from '../people/who-is-who';
 import {refuseFileTimes} from './required-times';
+import type {TimeFlags} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
@@ -56,7 +57,7 @@ import {WrongUse} from '../../system/wrong-use';
 const MERE_INFORMATION =
   /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: |--readmit/;
 
-export interface GradeOptions extends ReportingOptions, SandboxFlags {
+export interface GradeOptions extends ReportingOptions, SandboxFlags, TimeFlags {
   readonly jobs?: string;
   readonly only?: readonly string[];
   readonly lab?: readonly string[];
@@ -66,7 +67,6 @@ export interface GradeOptions extends ReportingOptions, SandboxFlags {
   readonly policy?: string;
   readonly roster?: string;
   readonly fileNames?: string;
-  readonly requireTimes?: boolean;
   readonly similarity?: boolean;
   /** Questions to ask in person, on the instructor's pages. */
   readonly questions?: boolean;
@@ -125,7 +125,7 @@ export function setUp(
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
-  if (options.requireTimes === true) refuseFileTimes(submissions, labs, policy);
+  if (options.fileTimes !== true) refuseFileTimes(submissions, labs, policy);
   const listed = filter.filterList(inGradebooks);
   checkAgainstLists(download, listed, course);
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);

@@ -31,7 +31,7 @@ import type {Reporting} from './grade-reporting';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
-import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
+import {doubtsAboutOwnTests, warn} from './run-checks';
 import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
 import {definedFields} from '../../host/json';
 import {tidy} from '../../report/look';
@@ -162,7 +162,8 @@ export async function runGrading(given: Grading, words?: ProgressWords): Promise
     progress.onSandboxSearch();
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
-      if (setup.run.grader === undefined) await checkSandbox(await planRun(setup.run));
+      // A run without a sandbox stops here, before it announces any grading.
+      await planRun(setup.run);
       print('Earlier attempts are graded first, because a later one is late, unreadable or ' +
         `withdrawn: ${nameList([...earlier.at(-1)!.only])}`);
     }

@@ -18,19 +18,19 @@ import {
 } from './grade-options';
 import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
+import type {ConfinementFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
 /** Gradescope lets an instructor raise its limit to this. */
 const MINUTES_MOST = 40;
 const MINUTES_LEAST = 3;
 
-export interface GradescopeOptions {
+export interface GradescopeOptions extends ConfinementFlags {
   readonly out: string;
   readonly lab?: readonly string[];
   readonly policy?: string;
   readonly withExtras?: boolean;
   readonly minutes: string;
-  readonly requireSandbox?: boolean;
 }
 
 export async function gradescopeCommand(options: GradescopeOptions): Promise<void> {
@@ -41,12 +41,14 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   const asked = labsAsked(options.lab);
   // Electives without points would only use up the container's time.
   const labs = asked.filter(lab => options.lab !== undefined || worthOf(policy, lab) > 0);
+  const languages = gradedLanguages({labs, policy});
+  if (languages.length > 0) demandChoice(options);
   const numbers = labs.map(({number}) => number);
   const keepsAll = options.lab === undefined || options.withExtras === true;
   const own = keepsAll ? {policy, leftOut: []} : narrowToLabs(policy, numbers);
   const zip = autograderZip({
     labs: numbers, seconds: minutes * 60,
-    requireSandbox: options.requireSandbox === true, policy: own.policy,
+    allowUnconfined: options.allowUnconfined === true, policy: own.policy,
   });
   writeZip(options.out, zip);
   const points = labs.reduce((sum, lab) => sum + worthOf(policy, lab), 0);
@@ -58,12 +60,11 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
     'minutes. The default container is enough; a larger one is faster.');
   print('Gradescope\'s containers probably forbid bubblewrap, so TypeScript runs under Deno. ' +
     'Try one submission first: its log names the sandbox.');
-  if (gradedLanguages({labs, policy}).length > 0) print(warnOfPrograms(options));
   if (policyFile !== undefined && path.basename(policyFile) === COURSE_FILE) {
     print(`It has the settings of ${policyFile} and the course's own tests, but nothing of ` +
       'course adjust and course extend.');
   }
-  for (const language of gradedLanguages({labs, policy})) {
+  for (const language of languages) {
     print(`For lab 12 in ${language.name}, its setup installs ${describeInstallation(language)}.`);
     if (language.version !== undefined) continue;
     print('  The setup\'s log shows the version. Set it as "version" in the policy, and release.');
@@ -98,10 +99,10 @@ export function notesOnOtherPoints({policy, leftOut}: AssignmentPolicy): readonl
   return notes;
 }
 
-function warnOfPrograms({requireSandbox}: {readonly requireSandbox?: boolean}): string {
-  const effect = requireSandbox === true
-    ? 'With --require-sandbox, such a submission is not graded there.'
-    : 'Such a submission could reach the network and tamper with its own run.';
-  return `Deno cannot confine lab 12 in another language. ${effect} For grades that must hold, ` +
-    'export the submissions and use flotilla grade on sandbox tier 1 or 2.';
+/** Either choice shows only after students have submitted, so neither is the default. */
+function demandChoice({allowUnconfined, requireSandbox}: ConfinementFlags): void {
+  if (allowUnconfined === true || requireSandbox === true) return;
+  throw new WrongUse('lab 12 takes other languages than TypeScript, and Gradescope probably ' +
+    'cannot confine those. Add --require-sandbox to leave such submissions ungraded there, or ' +
+    '--allow-unconfined to run them, although they could then tamper with their own grades');
 }

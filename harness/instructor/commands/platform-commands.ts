@@ -6,7 +6,8 @@
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
-import {addSandboxOptions} from './sandbox-options';
+import {FILE_TIMES} from './course-folder-commands';
+import {addConfinementOptions, addSandboxOptions} from './sandbox-options';
 
 export function addPlatformCommands(program: Command): void {
   const gradeOne = program.command('grade-one')
@@ -18,6 +19,7 @@ export function addPlatformCommands(program: Command): void {
     .option('--name <name>', 'the name of the submission')
     .option('--policy <file>', 'points, dates, and what students see')
     .option('--roster <file>', 'a roster of submissions, in the format that grade takes')
+    .option('--file-times', FILE_TIMES)
     .option('--seconds <count>', 'stop after this many seconds; finished labs still count')
     .option('--metadata <file>', 'Gradescope\'s submission_metadata.json, with student and dates')
     .option('--settings <file>', 'the autograder.json of a Gradescope autograder')
@@ -26,16 +28,16 @@ export function addPlatformCommands(program: Command): void {
     .action(lazily(() =>
       require('./grade-one') as typeof import('./grade-one'), 'gradeOneCommand'));
   addSandboxOptions(gradeOne);
-  program.command('gradescope')
+  const gradescope = program.command('gradescope')
     .description('build an autograder zip for Gradescope; it contains the solutions')
     .requiredOption('--out <file>', 'the zip to write')
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
     .option('--with-extras', 'with --lab: also count the exam, the hunt and all columns')
     .option('--minutes <count>', 'the time limit set on Gradescope', '10')
-    .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .action(lazily(() =>
       require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));
+  addConfinementOptions(gradescope);
   program.command('languages')
     .description('check that lab 12\'s languages run in the sandbox, and print their versions')
     .option('--policy <file>', 'the policy that names the languages (in a course: course.json)')

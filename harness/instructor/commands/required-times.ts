@@ -1,5 +1,5 @@
 /**
- * `--require-times`: stops a run in which the dates of files could cost points.
+ * Stops a run in which the dates of files could cost points, unless it has `--file-times`.
  *
  * A student can set those dates, and a checkout or a copy changes them.
  * Read next: people/who-is-who.ts; docs/policy.md, "Hand-in times".
@@ -14,9 +14,13 @@ import {lateRuleInWords} from '../points/late-rule';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 
-/** @throws WrongUse */
+export interface TimeFlags {
+  readonly fileTimes?: boolean;
+}
+
+/** @param isAlone is true for `grade-one`, which takes no worksheet. @throws WrongUse */
 export function refuseFileTimes(
-  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
+  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy, {isAlone = false} = {},
 ): void {
   if (lateRuleInWords(policy.late).length === 0) return;
   const graded = labs.filter(lab => worthOf(policy, lab) > 0);
@@ -25,9 +29,14 @@ export function refuseFileTimes(
     .filter(({isMarkedLate}) => isMarkedLate === undefined);
   if (undated.length === 0) return;
   const names = undated.map(({name}) => name);
-  const sources = hasMoodleName(names)
+  const sources = isAlone ? '--roster (submitted_at) or --metadata' : nameSources(names);
+  throw new WrongUse('nothing was graded, because only the dates of their files say when these ' +
+    `were handed in: ${nameList(names)}. Give the times with ${sources}. To go by those dates, ` +
+    'which copying changes and students can set, add --file-times');
+}
+
+function nameSources(names: readonly string[]): string {
+  return hasMoodleName(names)
     ? '--moodle, which takes Moodle\'s grading worksheet, or with --roster (submitted_at)'
     : '--roster (submitted_at) or --moodle';
-  throw new WrongUse('--require-times: nothing was graded, because only the dates of their files ' +
-    `say when these were handed in: ${nameList(names)}. Give the times with ${sources}`);
 }

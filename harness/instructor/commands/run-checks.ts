@@ -1,19 +1,14 @@
 /**
- * Checks a run and its sandbox, before any code of a student runs or anything is recorded.
+ * Checks a run, before any code of a student runs or anything is recorded.
  *
  * Promises: all doubts are in one message, so that --anyway overrules none unseen.
  * Read next: download-doubts.ts.
  */
 import path from 'node:path';
 import readline from 'node:readline/promises';
-import {print} from '../../cli/leave';
-import {manualPage} from '../../cli/manual-page';
 import {tasksOf} from '../grader/engine/tasks';
 import {gradeClass} from '../grader/grade-class';
 import type {ClassOptions, controlAhead} from '../grader/grade-class';
-import {planRun} from '../grader/sandbox-plan';
-import {sandboxLines} from '../grader/sandbox-tier';
-import type {SandboxPlan} from '../grader/sandbox-tier';
 import {root} from '../../host/register.js';
 import {listCourseTests} from '../../scenario/course-tests';
 import {removeFolder} from '../../system/remove-folder.js';
@@ -23,8 +18,6 @@ import {escapeControls} from '../../world/text-layout';
 
 export interface CheckOptions {
   readonly anyway?: boolean;
-  /** True if code may run without a sandbox, unasked. */
-  readonly yes?: boolean;
   /**
    * Runs the control before a course's edited files are recorded. Without it, the control runs only
    * when the grading starts.
@@ -35,7 +28,7 @@ export interface CheckOptions {
 /** These words of a failure are meant for a student. */
 const FOR_STUDENT = ', so it has not judged your code';
 
-type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox' | 'planner'>;
+type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox'>;
 
 /**
  * @param doubts those about the download, if there is one.
@@ -43,7 +36,7 @@ type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox' | 'planner'>;
  * @throws WrongUse
  */
 export async function checkRun(
-  run: Run, {anyway = false, yes = false}: CheckOptions, doubts: readonly string[] = [],
+  run: Run, {anyway = false}: CheckOptions, doubts: readonly string[] = [],
 ): Promise<readonly string[]> {
   const aboutTests = await doubtsAboutOwnTests(run);
   const all = [...new Set(doubts), ...aboutTests];
@@ -51,27 +44,7 @@ export async function checkRun(
     throw new WrongUse(`nothing was graded. ${all.join(' ')} If you mean it, add --anyway`);
   }
   warn(all);
-  // A run that asks nothing gets the warning when its grading starts.
-  const mayAsk = !yes && run.sandbox?.require !== true && isAtTerminal();
-  if (mayAsk) await checkSandbox(await planRun(run), {mayAsk});
   return aboutTests;
-}
-
-/**
- * Warns of a weak sandbox, before any code of a student runs.
- *
- * @param mayAsk lets a person at a terminal stop the command.
- * @param verb says what is then not done.
- * @throws WrongUse
- */
-export async function checkSandbox(
-  {expected: report, programs}: SandboxPlan, {mayAsk = false, verb = 'graded'} = {},
-): Promise<void> {
-  if (report.isSecure) return;
-  print(...sandboxLines(report, programs));
-  if (!mayAsk || !isAtTerminal()) return;
-  if (await isConfirmed('Run the students\' code?')) return;
-  throw new WrongUse(`nothing was ${verb}. ${manualPage('sandbox.md')} says how to get a sandbox`);
 }
 
 export function warn(doubts: readonly string[]): void {
@@ -81,7 +54,7 @@ export function warn(doubts: readonly string[]): void {
 /** Grades the reference on the course's own tests, in the same way as a student. */
 export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> {
   if (listCourseTests().length === 0) return [];
-  const {policy, sandbox = {require: false}} = run;
+  const {policy, sandbox} = run;
   const tasks = run.labs.flatMap(lab => tasksOf(lab, policy))
     .filter(({definition}) => definition.courseFile !== undefined);
   if (tasks.length === 0) return [];

@@ -31,8 +31,8 @@ export function tourIntroduction(count: number, folder: string): readonly string
 export const TOUR_PROGRESS: ProgressWords = {
   sandbox: ({isSecure}: SandboxReport) => isSecure
     ? ['Their code runs in a secure sandbox.']
-    : wrap('This machine has no secure sandbox. The samples are harmless, but read ' +
-      `${manualPage('sandbox.md')} before you grade real students here.`, WIDTH),
+    : wrap('This machine has no secure sandbox. The samples need none, but real students\' ' +
+      `code does: see ${manualPage('sandbox.md')}.`, WIDTH),
   grade: grade => `${pointsInWords(grade)} points`,
   tellsSetUp: true,
 };

@@ -12,7 +12,7 @@ import {tidy} from '../../report/look';
 import {output, traceFilesIn} from '../../report/output';
 import type {TraceFiles} from '../../report/output';
 import {printRun} from '../../runner/replayed-run';
-import {checksumOf} from '../../submission/checksum';
+import {checksumOf, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {shellWord} from '../../system/shell-option';
 import {ruleOf} from '../../world/broken-rule';
@@ -27,9 +27,9 @@ import {kitDigest} from '../grader/kit-digest';
 import {findOutdated} from '../grader/outdated';
 import {findStandIns, openReplayHost, openReplayStage} from '../grader/replay-stage';
 import type {ReplayedFiles} from '../grader/replay-stage';
-import {openSandbox, planSandbox} from '../grader/sandbox-tier';
+import {listSampleDigests} from '../grader/sample-code';
+import {howToRunPrograms, NotSecure, openSandbox, planSandbox} from '../grader/sandbox-tier';
 import {tryLanguages} from '../grader/sandbox/language-trial';
-import {ProgramForbidden} from '../grader/sandbox/program-stage';
 import {VERDICTS} from '../grader/verdicts/store';
 import {keptFolderBeside} from '../journal/kept-files';
 import type {ClassGrades} from '../points/class-grades';
@@ -39,7 +39,6 @@ import {chooseReplay, findGrade, gradeLabel} from './replay-choice';
 import type {ReplayChoice} from './replay-choice';
 import {explainDifference, findRecordedRun} from './replay-difference';
 import type {ReplayResult} from './replay-difference';
-import {checkSandbox} from './run-checks';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 
@@ -48,7 +47,6 @@ export interface ReplayRequest extends SandboxFlags {
   /** A token, the file of a token or a story, or a lab. */
   readonly token?: string | undefined;
   readonly standIns?: boolean;
-  readonly yes?: boolean;
   readonly plain?: boolean;
 }
 
@@ -78,9 +76,14 @@ export async function replayStudent(source: ReplaySource, request: ReplayRequest
   const texts = source.readFiles(choice);
   const language = languageOfLab(choice.lab, texts.keys(), policy);
   const programs = language === undefined ? [] : [grade.submission];
-  const plan = await planSandbox(sandboxAsked(request), () => programs);
-  if (plan.require && plan.programs.length > 0) throw new ProgramForbidden();
-  await checkSandbox(plan, {mayAsk: request.yes !== true, verb: 'replayed'});
+  const plan = await planSandbox(sandboxAsked(request), {
+    findPrograms: () => programs,
+    isAllSamples: async () => (await listSampleDigests()).includes(submissionDigest(texts)),
+  });
+  if (plan.require && plan.programs.length > 0) {
+    throw new NotSecure(`nothing was replayed, because this lab is in ${language?.name}: ` +
+      howToRunPrograms());
+  }
   if (language !== undefined) {
     const languages = {[language.name]: language};
     await tryLanguages({labs: [choice.lab], policy: {...policy, languages}, sandbox: plan});

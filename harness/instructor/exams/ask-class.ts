@@ -23,7 +23,7 @@ export interface ClassToAsk extends Omit<WantedQuestions, 'marked'> {
 /** Returns the questions in the order of the submissions. @throws NotSecure */
 export async function askClass(
   submissions: readonly Submission[],
-  {jobs, onAsked, sandbox: sandboxOptions = {require: false}, ...wanted}: ClassToAsk,
+  {jobs, onAsked, sandbox: sandboxOptions = {require: true}, ...wanted}: ClassToAsk,
 ): Promise<readonly AskedAbout[]> {
   optimizeLittle();
   const all: AskedAbout[] = [];

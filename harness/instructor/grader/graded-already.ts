@@ -18,7 +18,7 @@ import type {SandboxIdentity} from './sandbox/sandbox-identity';
 
 /** The sandbox that a run will get is not known yet. */
 function listPossibleSandboxes({sandbox}: ClassOptions): readonly SandboxIdentity[] {
-  const {atMost = 1, usesDeno, require = false} = sandbox ?? {};
+  const {atMost = 1, usesDeno, require = true} = sandbox ?? {};
   const wall = (usesDeno ?? atMost < 3) ? findDeno()?.name : undefined;
   const possible: SandboxIdentity[] = [{tier: 1, isSecure: true}, {tier: 2, isSecure: true}];
   for (const tier of [3, 4] as const) {

@@ -18,6 +18,7 @@ import {Refused, takenOrRefused} from './intake/submission';
 import type {Submission} from './intake/submission';
 import {keyOf} from './known';
 import type {GradedBy} from './known';
+import {areSamples} from './sample-code';
 import {NEEDS_BETTER_SANDBOX} from './sandbox/sandbox-identity';
 import {planSandbox} from './sandbox-tier';
 import type {SandboxPlan} from './sandbox-tier';
@@ -55,16 +56,21 @@ export function makeSandboxPlanner(
   submissions: readonly Submission[], run: PlannedRun,
   listRegraded: (labs: readonly Lab[]) => readonly Submission[] = () => [],
 ): SandboxPlanner {
-  const {policy, sandbox = {require: false}} = run;
-  return computedOnce(() => planSandbox(sandbox, async () => {
-    const labs = run.labs.filter(lab => lab.isFromScratch === true && worthOf(policy, lab) > 0);
-    if (labs.length === 0) return [];
+  const {policy, sandbox = {require: true}} = run;
+  const listGraded = async (): Promise<readonly Submission[]> => {
     const rounds = [...await earlierRounds(submissions, run), {submissions, only: run.only}];
-    const graded = rounds.flatMap(round =>
+    return rounds.flatMap(round =>
       round.submissions.filter(({name}) => round.only?.has(name) !== false));
-    // A kept program that may not run stays outdated. It must not hold back newer work.
-    if (!sandbox.require) graded.push(...listRegraded(labs));
-    return findPrograms(graded, {labs, policy});
+  };
+  return computedOnce(() => planSandbox(sandbox, {
+    async findPrograms() {
+      const labs = run.labs.filter(lab => lab.isFromScratch === true && worthOf(policy, lab) > 0);
+      if (labs.length === 0) return [];
+      // A kept program that may not run stays outdated. It must not hold back newer work.
+      const regraded = sandbox.require ? [] : listRegraded(labs);
+      return findPrograms([...await listGraded(), ...regraded], {labs, policy});
+    },
+    isAllSamples: async () => areSamples([...await listGraded(), ...listRegraded(run.labs)]),
   }));
 }
 

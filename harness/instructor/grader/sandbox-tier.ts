@@ -1,8 +1,9 @@
 /**
- * Opens the sandbox that a command asked for, and words the warning about a weak one.
+ * Opens the sandbox that a command asked for, and refuses one that is too weak.
  *
  * Read next: ./sandbox/sandbox.ts.
  */
+import {manualPage} from '../../cli/manual-page';
 import {definedFields} from '../../host/json';
 import {ControlFailed} from './control-result';
 import type {SandboxOptions} from './engine/grade-submission';
@@ -26,7 +27,12 @@ export interface SandboxPlan extends SandboxOptions {
   readonly programs: readonly string[];
 }
 
-type ProgramSearch = () => Promise<readonly string[]> | readonly string[];
+/** The code that a command will run. These are called only if the sandbox is too weak for it. */
+export interface PlannedCode {
+  /** Names the submissions that have lab 12 in another language. */
+  findPrograms?(): Promise<readonly string[]> | readonly string[];
+  isAllSamples?(): Promise<boolean> | boolean;
+}
 
 /** @param slot differs for sandboxes that are open at the same time. @throws NotSecure */
 export async function openSandbox(options: SandboxOptions, slot = 0): Promise<Sandbox> {
@@ -39,39 +45,58 @@ export async function openSandbox(options: SandboxOptions, slot = 0): Promise<Sa
   throw refusal;
 }
 
-function findRefusal(
-  {report, obstacles}: Sandbox, {usesDeno, require, expected}: SandboxOptions,
-): NotSecure | undefined {
+function findRefusal({report, obstacles}: Sandbox, options: SandboxOptions): NotSecure | undefined {
+  const {usesDeno, require, expected} = options;
   const change = describeSandboxChange(report, expected);
   if (change !== undefined) return new NotSecure(`${change}.${whyOf(report)}`);
   if (report.isSecure) return undefined;
   if (usesDeno === true && report.wall === undefined) {
     return new NoDeno(`--sandbox-deno: ${obstacles.at(-1)}`);
   }
-  if (!require) return undefined;
-  return new NotSecure(`--require-sandbox: the best here is tier ${report.tier}, ${report.name}, ` +
-    `which is not secure.${whyOf(report)}`);
+  return require ? refuseUnconfined(report, options) : undefined;
+}
+
+function refuseUnconfined(report: SandboxReport, {exemptsSamples}: SandboxOptions): NotSecure {
+  const best = `the best here is tier ${report.tier}, ${report.name}, which is not secure.` +
+    whyOf(report);
+  if (exemptsSamples !== true) return new NotSecure(`--require-sandbox: ${best}`);
+  return new NotSecure(`no code was run, because it needs a sandbox: ${best}. See ` +
+    `${manualPage('sandbox.md')}, or add --allow-unconfined to go without`);
+}
+
+/** The advice for submissions that have waited, because Deno confines only TypeScript. */
+export function howToRunPrograms(): string {
+  return `use sandbox tier 1 or 2, which is Linux with bubblewrap (${manualPage('sandbox.md')}), ` +
+    'or add --allow-unconfined to go without';
 }
 
 /** @throws NotSecure */
 export async function planSandbox(
-  options: SandboxOptions, search: ProgramSearch = () => [],
+  options: SandboxOptions, code: PlannedCode = {},
 ): Promise<SandboxPlan> {
-  const sandbox = await openSandbox(options);
-  try {
-    return await planOpenSandbox(sandbox, options, search);
-  } finally {
-    await sandbox.close();
-  }
+  const {sandbox, plan} = await openPlannedSandbox(options, code);
+  await sandbox.close();
+  return plan;
 }
 
-/** Programs in other languages are allowed, unless a secure sandbox is required. */
-export async function planOpenSandbox(
-  sandbox: Sandbox, options: SandboxOptions, search: ProgramSearch,
-): Promise<SandboxPlan> {
-  const programs = sandbox.report.tier <= 2 ? [] : await search();
-  if (programs.length > 0 && !options.require) sandbox.allowPrograms();
-  return {...options, expected: sandbox.report, programs};
+/** Programs in other languages wait, unless no secure sandbox is required. @throws NotSecure */
+export async function openPlannedSandbox(
+  options: SandboxOptions, code: PlannedCode, slot = 0,
+): Promise<{readonly sandbox: Sandbox; readonly plan: SandboxPlan}> {
+  const sandbox = await openSandbox({...options, require: false}, slot);
+  try {
+    const isTooWeak = options.require && !sandbox.report.isSecure;
+    const isExempt =
+      isTooWeak && options.exemptsSamples === true && await code.isAllSamples?.() === true;
+    if (isTooWeak && !isExempt) throw refuseUnconfined(sandbox.report, options);
+    const require = options.require && !isExempt;
+    const programs = sandbox.report.tier <= 2 ? [] : await code.findPrograms?.() ?? [];
+    if (programs.length > 0 && !require) sandbox.allowPrograms();
+    return {sandbox, plan: {...options, require, expected: sandbox.report, programs}};
+  } catch (error) {
+    await sandbox.close();
+    throw error;
+  }
 }
 
 /** @public @throws NotSecure */
@@ -79,47 +104,18 @@ export async function sandboxReport(options: SandboxOptions): Promise<SandboxRep
   return (await planSandbox(options)).expected;
 }
 
-/** What a submission could do to a machine on which it is not shut in. */
-const COULD: Readonly<Record<SandboxReport['tier'], readonly string[]>> = {
-  1: [], 2: [],
-  3: [
-    'A submission here can read each file that all users may read, and send it anywhere.',
-    'It can also reach the servers of this machine and its network.',
-  ],
-  4: [
-    'This machine has no sandbox. A submission can do what you can: read, change and delete your',
-    'files, these results and the solutions among them, send them anywhere, and leave programs',
-    'running.',
-  ],
-};
-
-/** What a run says first: how well code is shut in, why no better, and what it could do. */
+/** A run says first how well code is shut in, and why it is no better. */
 export function sandboxLines(
   report: SandboxReport, programs: readonly string[] = [],
 ): readonly string[] {
   const {tier, name, isSecure, wall} = report;
-  const judged = isSecure ? 'Secure.' : 'Not secure: only for code of people you trust.';
+  const judged = isSecure ? 'Secure.' : 'Not secure.';
   const isWallEnough = wall !== undefined && isSecure && programs.length === 0;
-  const details = [...describeDanger(report)];
-  if (programs.length > 0) {
-    const fate = isSecure ? 'are not graded here' : 'run unconfined';
-    const names = escapeControls(programs.join(', '));
-    details.push(`Other languages need tier 1 or 2, so these submissions ${fate}: ${names}`);
-  }
-  return [
-    `Sandbox: tier ${tier}, ${name}. ${judged}${isWallEnough ? '' : whyOf(report)}`,
-    ...details.map(line => `  ${line}`),
-  ];
-}
-
-function describeDanger({tier, isSecure, wall}: SandboxReport): readonly string[] {
-  if (isSecure) return [];
-  if (wall === undefined) return COULD[tier];
-  return [
-    'Deno confines only TypeScript. For all other languages, this applies:',
-    ...COULD[tier].map(line => `  ${line}`),
-    'So no result of this run counts as secure. --require-sandbox grades only the TypeScript.',
-  ];
+  const line = `Sandbox: tier ${tier}, ${name}. ${judged}${isWallEnough ? '' : whyOf(report)}`;
+  if (programs.length === 0) return [line];
+  const fate = isSecure ? 'are not graded here' : 'run unconfined';
+  const names = escapeControls(programs.join(', '));
+  return [line, `  Other languages need tier 1 or 2, so these submissions ${fate}: ${names}`];
 }
 
 function whyOf({why}: SandboxReport): string {

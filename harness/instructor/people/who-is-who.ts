@@ -38,12 +38,6 @@ import {nameList} from './name-list';
 import {namesOnlyTeam} from './team-uploads';
 import type {GradedCourse} from './team-uploads';
 
-const UNDATED = 'No roster (submitted_at) says when these were handed in, so their files\' times ' +
-  'decide who is late';
-const UNDATED_ON_MOODLE = 'Moodle dates loose files at the download. For the true times, give ' +
-  `${GIVE_WORKSHEET}, or else a roster (submitted_at). Until then, the times of their files ` +
-  'decide whether these are late';
-
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
   readonly notes: readonly string[];
   readonly timeColumns?: Listed['timeColumns'];
@@ -101,7 +95,7 @@ export function submissionsWithoutTime(
   });
 }
 
-/** Copying or unpacking a class may change such times, so this is said before anybody is graded. */
+/** Explains what Canvas's mark LATE costs, for submissions that have no other time. */
 export function notesOnTimes(
   submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
 ): readonly string[] {
@@ -113,15 +107,13 @@ export function notesOnTimes(
   const isMarkUsed = marked(undefined).length < timeless.length &&
     lateRuleInWords(policy.late).length > 0;
   const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
+  if (!isMarkUsed) return [];
   return [
-    ...naming(hasMoodleName(marked(undefined)) ? UNDATED_ON_MOODLE : UNDATED, marked(undefined)),
-    ...!isMarkUsed ? [] : [
-      'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
-        'late policy too, it takes a second penalty off these points: use only one of the two',
-      ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
-        'amount, which an extension covers. SpeedGrader shows the time: put it into a roster ' +
-        `(file, ${column}) and run this again, which grades nobody again`, marked(true)),
-    ],
+    'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
+      'late policy too, it takes a second penalty off these points: use only one of the two',
+    ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
+      'amount, which an extension covers. SpeedGrader shows the time: put it into a roster ' +
+      `(file, ${column}) and run this again, which grades nobody again`, marked(true)),
   ];
 }
 

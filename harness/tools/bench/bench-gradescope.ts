@@ -56,7 +56,7 @@ function layOutContainer(top: string): void {
   // Students' code runs as another user.
   fs.chmodSync(top, 0o755);
   const zip = autograderZip({
-    labs: coreLabs().map(({number}) => number), seconds: SECONDS_MAX, requireSandbox: false,
+    labs: coreLabs().map(({number}) => number), seconds: SECONDS_MAX,
     sandboxDeno: true, policy: DEFAULT_POLICY,
   });
   writeFilesInto(path.join(top, 'source'), Object.entries(unzipSync(zip)));

@@ -44,6 +44,17 @@ describe('one submission', () => {
     expect(notesFor('1', '{}')).to.deep.equal([]);
   });
 
+  it('is late by the dates of its files only with --file-times', () => {
+    const rules = {labs: {1: {due: '2020-10-16T12:00:00Z'}}, late: {penaltyPerDay: 0.1}};
+    const policy = write('policy.json', JSON.stringify(rules));
+    const setUp = (more: object) => (): unknown =>
+      setUpOne(write('ada.zip', ''), {format: 'json', out: 'out.json', policy, ...more});
+    expect(setUp({})).to.throw(/: ada\.zip\. Give the times .* --metadata\. .* --file-times$/);
+    expect(setUp({fileTimes: true})).to.not.throw();
+    const metadata = write('metadata.json', '{"created_at": "2020-10-15T12:00:00Z"}');
+    expect(setUp({metadata})).to.not.throw();
+  });
+
   it('is named in the policy with or without the ending of its archive', () => {
     const {policy} = setUpOne(write('ada.zip', ''), {
       format: 'json', out: 'out.json',

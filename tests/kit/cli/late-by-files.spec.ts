@@ -1,6 +1,6 @@
 /** Who is told to be late, or not, by the times of files alone. */
 import {expect} from 'chai';
-import {notesOnLost, notesOnTimes} from '../../../harness/instructor/people/who-is-who';
+import {notesOnLost, submissionsWithoutTime} from '../../../harness/instructor/people/who-is-who';
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {allLabs} from '../../../harness/scenario/labs';
 
@@ -8,10 +8,11 @@ describe('times of files', () => {
   const due = {due: '2026-12-01T23:59:00+01:00'};
   const policy = {...DEFAULT_POLICY, labs: {5: due}};
   const told = (about: object, by = policy): readonly string[] =>
-    notesOnTimes([{name: 'kim', path: '/class/kim', ...about}], allLabs(), by);
+    submissionsWithoutTime([{name: 'kim', path: '/class/kim', ...about}], allLabs(), by)
+      .map(({name}) => name);
 
-  it('are said to decide where nothing else says when a lab was handed in', () => {
-    expect(told({}).join()).to.match(/^No roster .* their files' times decide who is late: kim$/);
+  it('decide where nothing else says when a lab was handed in', () => {
+    expect(told({})).to.deep.equal(['kim']);
     expect(told({submittedAtByLab: {1: '2026-11-01T10:00Z'}})).to.have.length(1);
     expect(told({submittedAtByLab: {5: '2026-11-01T10:00Z'}})).to.deep.equal([]);
   });
@@ -23,7 +24,7 @@ describe('times of files', () => {
     expect(told({}, {...policy, students})).to.deep.equal([]);
   });
 
-  it('are named once more where they cost points, with the column that would say better', () => {
+  it('are named where they cost points, with the column that would say better', () => {
     const late = {
       lab: 3, submittedAt: '2026-12-19T10:00Z', dueAt: '2026-12-04T10:00Z', daysLate: 15,
       daysFree: 0, points: 15,

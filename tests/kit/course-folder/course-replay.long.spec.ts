@@ -55,7 +55,8 @@ describe('course replay', () => {
 
   /** The real grader runs only these tests, to save time. */
   function grade(lab: number, scenarios: readonly string[]): Promise<string> {
-    const request = {labs: String(lab), download: trial.at(`lab${lab}`), anyway: true, jobs: '1'};
+    const download = trial.at(`lab${lab}`);
+    const request = {labs: String(lab), download, anyway: true, fileTimes: true, jobs: '1'};
     return printedBy(() => gradeCourse(trial.open(), request,
       ({submissions, run}) => gradeClass(submissions, {...run, scenarios})));
   }
@@ -65,7 +66,7 @@ describe('course replay', () => {
     const journal = trial.read('results/journal.jsonl');
     let code = -1;
     const said = await printedBy(async () => {
-      code = await replayInCourse(trial.open(), {yes: true, plain: true, ...request});
+      code = await replayInCourse(trial.open(), {plain: true, ...request});
     });
     expect(inThisProcess.callCount, 'boxes outside the sandbox').to.equal(0);
     inThisProcess.restore();
@@ -124,17 +125,17 @@ describe('course replay', () => {
       }
     });
 
-    it('exits with 0 for a student without a failure, and warns of a weak sandbox', async () => {
+    it('exits with 0 for a student without a failure, also in a weak sandbox', async () => {
       expect(await replay({student: 'dan'})).to.deep.include({code: 0});
       const token = wordsFor('s100', 1, 'late-2').at(-1);
       const {code, said} = await replay({student: 'dan', token, sandboxAtMost: '4'});
       expect(code).to.equal(0);
-      expect(said).to.include('Not secure').and.include(': passed');
+      expect(said).to.include(': passed');
     });
 
     it('replays the files that plain grade has kept', async () => {
       const outFolder = trial.at('plain');
-      const request = {student: 's100', out: outFolder, yes: true};
+      const request = {student: 's100', out: outFolder};
       await gradeClass([{name: 's100', path: trial.at('lab1/s100')}], {
         labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder, jobs: 1, keepsCopies: true,
         scenarios: ['late-2'],

@@ -19,7 +19,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
 import {writeFiles} from '../submission/drawn-skeleton';
-import {Instructor} from './instructor';
+import {Instructor, uploadName} from './instructor';
 
 const PAGE = readKitFile('docs/first-term.md');
 
@@ -54,14 +54,14 @@ describe('a term that follows docs/first-term.md', () => {
     const skeleton = saveSolution(at('skeleton'), '2026-10-15');
     handedIn = flotilla(['hand-in', 'log', '--subject', skeleton, '--out', home]);
     expect(handedIn.code, handedIn.err).to.equal(0);
-    fs.writeFileSync(at('lab1.zip'),
-      zipSync({'s1.zip': fs.readFileSync(at('hand-in.zip')), 's2.zip': zipOn('2026-10-18')}));
+    fs.writeFileSync(at('lab1.zip'), zipSync({
+      [uploadName('s1', '2026-10-15')]: fs.readFileSync(at('hand-in.zip')),
+      [uploadName('s2', '2026-10-18')]: zipOn('2026-10-18'),
+    }));
     fs.writeFileSync(at('s3.zip'), zipOn('2026-10-19'));
     instructor = new Instructor(home);
     for (const [, language = '', block = ''] of PAGE.matchAll(/^```(\w*)\n([^]*?)^```/gm)) {
-      // Here Kim is late by the dates of her files alone.
-      const doubt = '1 item can still change a grade. Check course status. ';
-      instructor.follow(language, block.replace('See results/totals.csv', `${doubt}$&`));
+      instructor.follow(language, block);
     }
   });
   after(() => removeFolder(home));

@@ -6,6 +6,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {program} from '../cli/run-flotilla';
 
+/** Names an upload at noon of this day as Blackboard does, because a late rule needs times. */
+export function uploadName(student: string, day: string): string {
+  return `Lab 1_${student}_attempt_${day}-12-00-00_hand-in.zip`;
+}
+
 /** Types the page's commands and settings, and notes all totals whenever they change. */
 export class Instructor {
   readonly totals: string[] = [];

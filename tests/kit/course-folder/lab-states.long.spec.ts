@@ -173,7 +173,7 @@ describe('a course with one graded lab', () => {
   });
 
   it('previews the files on a machine that cannot grade', async () => {
-    const request = {labs: '1', download: trial.at('lab1'), dryRun: true};
+    const request = {labs: '1', download: trial.at('lab1'), dryRun: true, fileTimes: true};
     const grader = () => Promise.reject(new WrongUse('no sandbox'));
     expect(await printedBy(() => gradeCourse(trial.open(), request, grader)))
       .to.include('log.ts').and.include('The points are unknown: no sandbox');

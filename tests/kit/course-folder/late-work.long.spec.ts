@@ -155,7 +155,7 @@ describe('late work in an earlier lab\'s file', () => {
 
   it('is not announced as the grade while the run goes on', async () => {
     await course.grade(7, download(0, 5));
-    const request = {labs: '7', download: course.at(download(2, 1)), anyway: true};
+    const request = {labs: '7', download: course.at(download(2, 1)), anyway: true, fileTimes: true};
     const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool({})} as const;
     // The run would leave its handlers of signals in this process.
     sinon.stub(process, 'on');

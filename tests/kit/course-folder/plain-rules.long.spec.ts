@@ -38,7 +38,7 @@ describe('plain grade', () => {
     folder: string | undefined, lab: number, options: Partial<GradeOptions> = {},
   ): Promise<Setup> {
     const setup = setUp(folder && trial.at(folder),
-      {out: trial.at('results'), lab: [String(lab)], ...options});
+      {out: trial.at('results'), lab: [String(lab)], fileTimes: true, ...options});
     await gradeWithFake(setup);
     return setup;
   }

@@ -2,7 +2,6 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {PassThrough} from 'node:stream';
 import {root} from '../../../harness/host/register.js';
 import {TrialCourse} from './trial-course';
 import {ALL_REPORTS} from './trial-shortcuts';
@@ -148,30 +147,14 @@ describe('the checks of a course\'s grading', () => {
     });
   }
 
-  /** Grades without a sandbox at a terminal, where a person has typed this. */
-  async function gradeAtTerminal(typed: string, more = {}): Promise<string> {
-    const stdin = Object.getOwnPropertyDescriptor(process, 'stdin')!;
-    const {isTTY} = process.stdout;
-    const keyboard = Object.assign(new PassThrough(), {isTTY: true}).end(typed);
-    Object.defineProperty(process, 'stdin', {value: keyboard, configurable: true});
-    process.stdout.isTTY = true;
-    try {
-      return await grade('1', 'it', {sandboxAtMost: '4', plain: true, ...more}).catch(String);
-    } finally {
-      Object.defineProperty(process, 'stdin', stdin);
-      process.stdout.isTTY = isTTY;
-    }
-  }
-
-  it('ask at a terminal before code runs without a sandbox', async () => {
+  it('stop before the dates of files decide who is late, even with --anyway', async () => {
     trial.reports = ALL_REPORTS;
-    handIn('it', ['s100'], {begun: [1]});
+    handIn('it', ['s100'], {begun: [1], day: 20});
     const before = courseFiles();
-    for (const typed of ['\n', 'no\n', '']) {
-      expect(await gradeAtTerminal(typed)).to.match(/^WrongUse: nothing was graded/);
-    }
+    const said = await grade('1', 'it', {fileTimes: false, anyway: true}).catch(String);
+    expect(said).to.match(/^WrongUse: nothing was graded, .*: s100\. .* add --file-times$/);
     expect(courseFiles()).to.deep.equal(before);
-    expect(await gradeAtTerminal('y\n')).to.match(/has no sandbox[^]*\(y\/N\)[^]*Lab 1: 1 graded/);
-    expect(await gradeAtTerminal('', {yes: true})).to.include('1 graded').and.not.include('y/N');
+    expect(await grade('1', 'it', {fileTimes: false, at: '2020-11-01 12:00'}))
+      .to.include('Lab 1: 1 graded');
   });
 });

@@ -36,6 +36,12 @@ type Corrections = Readonly<Record<number, number>>;
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
 export const LABS = [1, 2, 3] as const;
 
+/**
+ * The tests use one download for any lab, and date it by its files. run-checks.long.spec.ts tries
+ * the checks.
+ */
+const UNCHECKED = {anyway: true, fileTimes: true} as const;
+
 export const idOf = (student: number): string => `s10${student}`;
 export const emailOf = (student: number): string =>
   `${NAMES[student]!.split(' ')[0]!.toLowerCase()}@school.example`;
@@ -189,8 +195,7 @@ export class TrialCourse {
   }
 
   grade(lab: number, download: string, more: Partial<GradeRequest> = {}): Promise<string> {
-    // These tests use one download for any lab. run-checks.long.spec.ts tries the checks.
-    const request = {labs: String(lab), download: this.at(download), anyway: true, ...more};
+    const request = {labs: String(lab), download: this.at(download), ...UNCHECKED, ...more};
     return printedBy(() =>
       gradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
   }

@@ -104,7 +104,8 @@ export class TrialPushes {
 
   /** Grades without a course, into a new folder. */
   async grade(download: string): Promise<Grade> {
-    const setup = setUp(download, {...this.options, out: this.trial.at(this.newFolderName())});
+    const out = this.trial.at(this.newFolderName());
+    const setup = setUp(download, {...this.options, out, fileTimes: true});
     let grades: readonly Grade[] = [];
     await printedBy(async () => {
       ({grades} = await this.runWithFake(setup));

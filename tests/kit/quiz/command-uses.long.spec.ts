@@ -13,7 +13,8 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const ALLOWED = {
   quiz: [
-    'exam questions secret roster fileNames labs out requireSandbox sandboxAtMost sandboxDeno',
+    'exam questions secret roster fileNames labs out requireSandbox sandboxAtMost sandboxDeno ' +
+      'allowUnconfined',
     'answers out',
     'subject questions seed plain', 'subject questions seed port',
   ],

@@ -79,6 +79,8 @@ export interface SandboxOptions {
   readonly usesDeno?: boolean;
   /** Grades nothing unless the sandbox is secure. */
   readonly require: boolean;
+  /** The plan drops `require` if all the code that will run is that of the kit's samples. */
+  readonly exemptsSamples?: boolean;
   /** The sandbox that the run began with. No submission is graded in another. */
   readonly expected?: SandboxReport;
 }
@@ -110,13 +112,13 @@ export async function findIn(
 }
 
 function expectRequiredTier(report: SandboxReport, {require, expected}: SandboxOptions): void {
+  const change = describeSandboxChange(report, expected);
+  if (change !== undefined) throw new Error(change);
   const {tier, name, isSecure, why} = report;
   if (require && !isSecure) {
     const because = why === undefined ? '' : `, because ${why}`;
     throw new Error(`no secure sandbox: only tier ${tier}, ${name}${because}`);
   }
-  const change = describeSandboxChange(report, expected);
-  if (change !== undefined) throw new Error(change);
 }
 
 class Grading {

@@ -7,7 +7,7 @@ import type {SandboxReport} from '../../points/grade';
 
 export const NEEDS_BETTER_SANDBOX = 'lab 12 is not in TypeScript, so it needs sandbox tier 1 or 2';
 
-/** Such a slip is no error: `--require-sandbox` has left a program to another machine. */
+/** Such a slip is no error: the program waits for a machine that can confine it. */
 export function waitsForSandbox(slip: string): boolean {
   return slip.endsWith(NEEDS_BETTER_SANDBOX);
 }

@@ -48,7 +48,8 @@ export const FLAG_REMEDIES: Readonly<Record<FlagKind, string>> = {
     'also give it points or a comment with course open',
   compile: `Give each submission points or a comment with course open. Or ${REPAIR}`,
   files: `Check the student's page. If the wrong file of a submission counted, ${REPAIR}`,
-  waiting: 'Repeat its course grade on a machine with sandbox tier 1 or 2',
+  waiting: 'Repeat its course grade on a machine with sandbox tier 1 or 2, or with ' +
+    '--allow-unconfined',
   grader: 'Repeat its course grade, and report a bug in the kit if the error returns',
   unconfirmed: 'Read the code, and correct the points with course adjust if they are wrong',
   pasted: 'Read those lines, and correct the points with course adjust if they are unearned',

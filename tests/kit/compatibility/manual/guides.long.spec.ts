@@ -13,7 +13,7 @@ import path from 'node:path';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {Instructor} from '../../course-folder/instructor';
+import {Instructor, uploadName} from '../../course-folder/instructor';
 import {IS_FULL_SIZE, bySize, itAtFullSize} from '../../full-size';
 import {shortGrading} from '../../grade/run/short-grading';
 import {writeFiles} from '../../submission/drawn-skeleton';
@@ -47,7 +47,8 @@ function followGuide(page: Excerpt): void {
   const home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-former-term-'));
   try {
     const zip = solutionZip();
-    const download = Buffer.from(zipSync({'s1.zip': zip, 's2.zip': zip}));
+    const uploads = ['s1', 's2'].map(student => [uploadName(student, '2026-10-14'), zip]);
+    const download = Buffer.from(zipSync(Object.fromEntries(uploads)));
     writeFiles(home, [['lab1.zip', download], ['s3.zip', zip]]);
     const instructor = new Instructor(home);
     for (const {language, text} of snippetsOn(page).filter(isBlock)) {

@@ -70,7 +70,8 @@ describe('the workflows for students\' repositories', () => {
 
   it('try again after a failure of the grader', () => {
     staff.github.push('raft-kim', LAB_1, {at: '2026-10-15T10:00:00Z'});
-    const weakened = JSON.stringify(GRADING).replace('--seconds', '--sandbox-at-most 4 $&');
+    const weakened =
+      JSON.stringify(GRADING).replace('--seconds', '--sandbox-at-most 4 --require-sandbox $&');
     expect(staff.runnerFor(JSON.parse(weakened)).run().failures).to.have.lengthOf(1);
     expect(staff.github.statusOf('raft-kim').description).to.include('will try again');
     expect(grade()).to.have.all.keys('raft-kim');

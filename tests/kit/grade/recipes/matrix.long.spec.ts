@@ -125,7 +125,7 @@ describe('the workflows for a committed download', () => {
       const both = {'ada.zip': zipOf(LAB_1), 'build.zip': zipOf(LAB_1)};
       staff.write(`${file}.zip`, Buffer.from(zipSync(both)));
       staff.commit();
-      expect(failuresWith(`${file}.zip`)).to.match(/--require-times: .*: ada, build\./);
+      expect(failuresWith(`${file}.zip`)).to.match(/only the dates of their .*: ada, build\./);
     });
   }
 

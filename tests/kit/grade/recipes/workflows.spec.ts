@@ -59,7 +59,7 @@ describe('the workflows for students\' repositories', () => {
 
   it('grade nothing without a secure sandbox', () => {
     const grade = stepsOf(grading).find(({id}) => id === 'flotilla');
-    expect(grade?.run).to.include('--require-sandbox');
+    expect(grade?.run).to.include('grade-one').and.not.match(/--allow-unconfined|--sandbox-at/);
   });
 });
 

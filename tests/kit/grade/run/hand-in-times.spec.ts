@@ -62,7 +62,7 @@ describe('a hand-in without a time', () => {
     expect(total).to.equal(6);
     expect(datesInWords(lateness!)).to.match(/^marked late by Canvas, which gives no time; due 3/);
     expect(notesOnTimes([late!, punctual!], LABS, POLICY).join('\n'))
-      .to.match(/SpeedGrader.*submitted_at_1.*: cleo_4103$/m).and.not.include('times decide who');
+      .to.match(/SpeedGrader.*submitted_at_1.*: cleo_4103$/m);
   });
 
   it('follows a roster and an extension before Canvas\' mark', async () => {

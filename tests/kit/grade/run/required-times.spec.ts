@@ -1,4 +1,4 @@
-/** `--require-times` stops a run only if the dates of files could cost points. */
+/** A run without `--file-times` stops only if the dates of files could cost points. */
 import {expect} from 'chai';
 import {refuseFileTimes} from '../../../../harness/instructor/commands/required-times';
 import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
@@ -31,21 +31,21 @@ const CASES: readonly Case[] = [
   {stops: false, policy: {labs: {1: {due: DUE, points: 0}}}, because: 'the lab has no points'},
 ];
 
-describe('--require-times', () => {
+describe('the check of hand-in times', () => {
   for (const {because, stops, facts, policy} of CASES) {
     it(`${stops ? 'stops a run' : 'lets a run go on'} if ${because}`, () => {
       const ada = {name: 'ada', path: 'ada', ...facts};
       const check = (): void => refuseFileTimes([ada], [findLab('1')], {...POLICY, ...policy});
-      if (stops) expect(check).to.throw(/^--require-times: .*: ada\. Give the times/);
+      if (stops) expect(check).to.throw(/: ada\. Give the times .* add --file-times$/);
       else expect(check).to.not.throw();
     });
   }
 
-  it('is in every example that grades a class', () => {
+  it('is turned off in no example that grades a class', () => {
     const codeIn = (file: string): string => readKitFile(file).replace(/^ *#.*/gm, '');
     const grading = listKitFiles('docs/examples')
       .filter(file => /flotilla\.js\W+(course\W+)?grade[ ,]+(?!merge)/.test(codeIn(file)));
     expect(grading).to.have.lengthOf(5);
-    for (const file of grading) expect(codeIn(file), file).to.include('--require-times');
+    for (const file of grading) expect(codeIn(file), file).to.not.include('--file-times');
   });
 });

@@ -1,5 +1,5 @@
 /**
- * Every command that runs students' code for staff warns of a weak sandbox, and can refuse it.
+ * Every command that runs students' code for staff refuses a weak sandbox, unless it is asked.
  *
  * Read next: harness/instructor/commands/sandbox-options.ts.
  */
@@ -10,7 +10,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {addLabCommands} from '../../../../harness/cli/lab-commands';
 import {root} from '../../../../harness/host/register.js';
-import {sandboxLines, sandboxReport} from '../../../../harness/instructor/grader/sandbox-tier';
+import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
 import {allParts} from '../../../../harness/parts/all-parts';
 import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
@@ -32,6 +32,7 @@ interface CodeUse {
 const POINTS = /ada:? +[\d.]+ of 8 points/;
 const QUESTION = /ada: 1 question/;
 const REPLAYED = /: passed/;
+const BARE_MACHINE = JSON.stringify(path.join(__dirname, 'fixtures/bare-machine.js'));
 const TOKEN = '1-append-s1-v0.4.0';
 
 /** The rows run in order, and the regrades need the grading before them. */
@@ -78,10 +79,15 @@ function staffCommands(): readonly string[] {
 
 describe('commands that run students\' code for staff', () => {
   let folder = '';
-  let warning: readonly string[] = [];
   const run = (line: string): Ran => flotilla(line.split(' '), shortGrading('append'), folder);
 
-  before(async () => {
+  function runBare(line: string): Ran {
+    const short = shortGrading('append');
+    const preloads = `${short['NODE_OPTIONS']} --require ${BARE_MACHINE}`;
+    return flotilla(line.split(' '), {...short, NODE_OPTIONS: preloads}, folder);
+  }
+
+  before(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-weak-'));
     const log = readKitFile('reference/log.ts');
     writeFiles(folder, [
@@ -90,32 +96,61 @@ describe('commands that run students\' code for staff', () => {
       ['policy.json', '{"labs": {"1": {"due": "2026-10-16T23:59:00Z"}}}'],
     ]);
     fs.cpSync(path.join(root, 'reference'), path.join(folder, 'class/ada'), {recursive: true});
+    fs.appendFileSync(path.join(folder, 'class/ada/log.ts'), '// This is no sample.\n');
     expect(run('course new raft --zone UTC').code).to.equal(0);
-    warning = sandboxLines(await sandboxReport({require: false, atMost: 4}));
   });
   after(() => removeFolder(folder));
 
   for (const {line, result, refusedWith = 2} of casesToTest({usual: SAMPLE, full: USES})) {
-    it(`refuse a weak sandbox if asked to, and otherwise warn first: ${line}`, () => {
-      const refused = run(`${line} --sandbox-at-most 4 --require-sandbox`);
+    it(`run no code without a sandbox, unless they are asked to: ${line}`, () => {
+      const refused = runBare(line);
       const said = refused.out + refused.err;
       expect(refused.code, said).to.equal(refusedWith);
-      expect(said).to.match(/--require-sandbox: the best here is tier 4, .*which is not secure/);
+      expect(said).to.match(/no code was run, .* Deno is not installed.* add --allow-unconfined/);
       expect(said).to.not.match(result).and.not.match(/^ +at /m);
 
-      const {code, out, err} = run(`${line} --sandbox-at-most 4`);
+      const {code, out, err} = runBare(`${line} --allow-unconfined`);
       expect([code, err]).to.deep.equal([0, '']);
       expect(out).to.match(result);
-      const beforeResult = out.slice(0, out.search(result));
-      for (const sentence of warning) expect(beforeResult).to.include(sentence.trim());
     });
   }
+
+  it('need no sandbox for the samples, but for all other code of the same run', () => {
+    const sample = path.join(folder, 'mixed/ada');
+    fs.cpSync(path.join(samplesFolder(), 'ada-complete'), sample, {recursive: true});
+    const alone = 'grade-one mixed/ada --lab 1 --format json --out sample.json';
+    expect(runBare(alone).out).to.match(POINTS);
+    expect(runBare(`${alone} --require-sandbox`).out).to.include('--require-sandbox: the best');
+    expect(runBare('grade mixed --lab 1 --out samples').out).to.match(POINTS);
+    expect(runBare(`grade replay ada ${TOKEN} --out samples`).out).to.match(REPLAYED);
+
+    fs.cpSync(path.join(folder, 'class/ada'), path.join(folder, 'mixed/ben'), {recursive: true});
+    expect(runBare('grade mixed --lab 1 --out samples').err).to.include('no code was run');
+  });
+
+  it('do not let a sample bring along the kept submissions of a course', () => {
+    expect(run('course new kept --zone UTC').code).to.equal(0);
+    expect(run('course grade 1 class --course kept').code).to.equal(0);
+    const file = path.join(folder, 'kept/course.json');
+    const settings = JSON.parse(fs.readFileSync(file, 'utf8')) as object;
+    fs.writeFileSync(file, JSON.stringify({...settings, seeds: 2}));
+    const sample = path.join(folder, 'sample/kim');
+    fs.cpSync(path.join(samplesFolder(), 'ada-complete'), sample, {recursive: true});
+    expect(runBare('course grade 1 sample --course kept').err).to.include('no code was run');
+  });
+
+  it('refuse options that contradict each other', () => {
+    for (const flags of ['--allow-unconfined --require-sandbox', '--file-times --require-times']) {
+      const {code, err} = run(`grade class --lab 1 ${flags}`);
+      expect([code, err.trim().split('\n').length], err).to.deep.equal([2, 1]);
+    }
+  });
 
   for (const {line, result} of casesToTest({usual: SAMPLE.slice(-1), full: USES})) {
     it(`accept Deno as a secure sandbox: ${line}`, () => {
       // An exam's folder can be used only once.
       for (const exam of ['exam', 'raft/exam']) removeFolder(path.join(folder, exam));
-      const {code, out, err} = run(`${line} --sandbox-at-most 4 --sandbox-deno --require-sandbox`);
+      const {code, out, err} = run(`${line} --sandbox-at-most 4 --sandbox-deno`);
       expect([code, err]).to.deep.equal([0, '']);
       expect(out).to.match(result).and.not.include('Not secure');
     });
@@ -127,6 +162,8 @@ describe('commands that run students\' code for staff', () => {
       const {options} = takenFrom(program, `${line} --sandbox-at-most 4 --require-sandbox`);
       expect(options, line).to.include({sandboxAtMost: '4', requireSandbox: true});
       expect(takenFrom(program, `${line} --sandbox-deno`).options).to.include({sandboxDeno: true});
+      expect(takenFrom(program, `${line} --allow-unconfined`).options)
+        .to.include({allowUnconfined: true});
     }
   });
 
@@ -136,7 +173,7 @@ describe('commands that run students\' code for staff', () => {
     expect(names.filter(name => !tried.includes(name))).to.have.members(WITHOUT_CODE);
   });
 
-  it('get their sandbox only where --require-sandbox is enforced', () => {
+  it('get their sandbox only where a weak one is refused', () => {
     const finders = listKitFiles('harness')
       .filter(file => !file.startsWith('harness/instructor/grader/sandbox/'))
       .filter(file => /\bfindSandbox\(/.test(readKitFile(file)));

@@ -1,6 +1,7 @@
 /** Staff's commands under Deno: when it is missing, and when a submission is not TypeScript. */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
+import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -23,6 +24,8 @@ import {shortGrading} from './short-grading';
 const SHORT = shortGrading('basic-agree', 'append');
 const WITHOUT_DENO = path.join(__dirname, 'fixtures/without-deno.js');
 const DENO = '--sandbox-deno --sandbox-at-most 4';
+const UNCONFINED = `${DENO} --allow-unconfined`;
+const NOT_GRADED = 'add --allow-unconfined to go without:\n  pat\n';
 const GRADE = 'grade class --lab 12 --policy policy.json --jobs 1';
 const GRADE_ONE = 'grade-one class/pat --lab 12 --policy policy.json --out one.json --format';
 const EXAM = 'quiz --exam class --labs 1 --questions 1';
@@ -92,9 +95,9 @@ describe('commands under Deno', () => {
     }
   });
 
-  it('leave programs to a better sandbox if a secure one is required', async function () {
-    const {code, out, err} = run(`${GRADE} ${DENO} --require-sandbox --format feedback`);
-    expect(out).to.include('tier 1 or 2:\n  pat\n').and.not.include('grader itself failed');
+  it('leave programs to a better sandbox', async function () {
+    const {code, out, err} = run(`${GRADE} ${DENO} --format feedback`);
+    expect(out).to.include(NOT_GRADED).and.not.include('grader itself failed');
     expect(out, err).to.include('these submissions are not graded here: pat\n');
     expect(code).to.equal(1);
     const [ada, pat] = parse<Record<string, string>>(read('results/grades.csv'), {columns: true});
@@ -109,15 +112,15 @@ describe('commands under Deno', () => {
     // Lab 12 still waits after another lab was graded.
     writeFiles(folder, [['class/pat/log.ts', 'export {};\n']]);
     const otherLab = run(`${GRADE.replace('--lab 12', '--lab 1')} ${DENO} --only pat`);
-    expect(otherLab.out).to.include('tier 1 or 2:\n  pat\n');
+    expect(otherLab.out).to.include(NOT_GRADED);
 
     if ((await sandboxReport({require: false})).tier > 2) return;
     usePython(this);
-    expect(run(`${GRADE} --require-sandbox --only pat`).code).to.equal(0);
+    expect(run(`${GRADE} --only pat`).code).to.equal(0);
     expect(readGrade('results/pat.json').labs).to.have.length(2);
 
     // A program that has its grade does not wait again.
-    expect(run(`${GRADE} ${DENO} --require-sandbox --only pat`).code).to.equal(0);
+    expect(run(`${GRADE} ${DENO} --only pat`).code).to.equal(0);
     expect(readGrade('results/pat.json').slips).to.deep.equal([]);
   });
 
@@ -126,7 +129,7 @@ describe('commands under Deno', () => {
     const onlyAda = `${GRADE} ${DENO} --only ada`;
     expect(run(onlyAda).out).to.match(/^Sandbox: .* Secure\.$/m).and.not.include('unconfined');
 
-    const {out} = run(`${GRADE} ${DENO}`);
+    const {out} = run(`${GRADE} ${UNCONFINED}`);
     expect(out.slice(0, out.indexOf('1 of 2'))).to.include('Not secure').and.include(NAMES_PAT);
     expect(hasProgramRun()).to.equal(true);
     expect(readGrade('results/ada.json').sandbox)
@@ -148,40 +151,59 @@ describe('commands under Deno', () => {
       ['attempts/pat_2026-10-18-10-00/own-raft/raft.ts', 'export {};\n'],
     ]);
     const line = `${GRADE.replace('class', 'attempts')} --file-names {name}_{time} ${DENO}`;
-    expect(run(`${line} --require-sandbox`).code).to.equal(1);
+    expect(run(line).code).to.equal(1);
     expect(readGrade('results/pat.json').labs).to.deep.equal([]);
     expect(hasProgramRun()).to.equal(false);
 
-    const {out} = run(line);
-    expect(out.slice(0, out.indexOf('Earlier attempts'))).to.include(NAMES_PAT);
+    expect(run(`${line} --allow-unconfined`).out).to.include(NAMES_PAT);
     expect(readGrade('results/pat.json').sandbox.isSecure).to.equal(false);
   });
 
   for (const shard of casesToTest({usual: ['1/2'], full: ['1/2', '2/2']})) {
     it(`count the programs of all shards in shard ${shard}`, function () {
       usePython(this);
-      expect(run(`${GRADE} ${DENO} --shard ${shard}`).out).to.include(NAMES_PAT);
+      expect(run(`${GRADE} ${UNCONFINED} --shard ${shard}`).out).to.include(NAMES_PAT);
     });
   }
 
   it('refuse or name the program of grade-one', function () {
     usePython(this);
-    const refused = run(`${GRADE_ONE} gradescope ${DENO} --require-sandbox`);
+    const refused = run(`${GRADE_ONE} gradescope ${DENO}`);
     expect(read('one.json')).to.include(NOT_GRADED_YET).and.not.include('grader itself');
-    expect(refused.out).to.include('needs sandbox tier 1 or 2');
+    expect(refused.out).to.include('needs sandbox tier 1 or 2').and.include('--allow-unconfined');
     expect([refused.code, hasProgramRun()]).to.deep.equal([3, false]);
 
-    expect(run(`${GRADE_ONE} gradescope ${DENO}`).out).to.include(NAMES_PAT);
+    expect(run(`${GRADE_ONE} gradescope ${UNCONFINED}`).out).to.include(NAMES_PAT);
     expect(JSON.parse(read('one.json'))).to.have.property('extra_data')
       .that.includes({isSecure: false, sandboxWall: findDeno()!.name});
   });
 
+  it('build a zip for Gradescope only after a choice about programs', () => {
+    const build = 'gradescope --policy policy.json --out autograder.zip';
+    const {code, err} = run(build);
+    expect(err).to.match(/^flotilla: .* Add --require-sandbox .* or --allow-unconfined .*\n$/);
+    expect([code, fs.existsSync(path.join(folder, 'autograder.zip'))]).to.deep.equal([2, false]);
+    expect(run(`${build} --lab 1`).code).to.equal(0);
+  });
+
+  for (const flag of ['--require-sandbox', '--allow-unconfined']) {
+    it(`obey the choice in a zip for Gradescope: ${flag}`, function () {
+      usePython(this);
+      run(`gradescope --lab 12 --policy policy.json --out autograder.zip ${flag}`);
+      const files = unzipSync(fs.readFileSync(path.join(folder, 'autograder.zip')));
+      writeFiles(folder, [['autograder.json', Buffer.from(files['autograder.json']!)]]);
+      run(`grade-one class/pat --settings autograder.json --format json --out one.json ${DENO}`);
+      expect([fs.existsSync(path.join(folder, 'one.json')), hasProgramRun()])
+        .to.deep.equal([true, flag === '--allow-unconfined']);
+    });
+  }
+
   it('do not call a course up to date while a program waits', () => {
     run('course new raft --zone UTC');
     editJson('raft/course.json', {labs: LABS});
-    run(`course grade 12 class --course raft --anyway --only pat ${DENO} --require-sandbox`);
+    run(`course grade 12 class --course raft --anyway --only pat ${DENO}`);
     expect(run('course status --course raft').out).to.include('1 submission, not graded yet: pat');
-    expect(run('course regrade --course raft').out).to.include('tier 1 or 2:\n  pat\n')
+    expect(run('course regrade --course raft').out).to.include(NOT_GRADED)
       .and.not.include('up to date');
     expect(run('course withdraw pat 12 --course raft').out)
       .to.include('Withdrew the ungraded submission of pat');
@@ -191,18 +213,20 @@ describe('commands under Deno', () => {
     run('course new raft --zone UTC');
     usePython(this, 'raft/course.json');
     const inCourse = (line: string): Ran => run(`course ${line} --course raft ${DENO}`);
-    expect(inCourse('grade 12 class --anyway').out).to.include(NAMES_PAT);
-    expect(inCourse('replay pat').out).to.include(NAMES_PAT);
+    expect(inCourse('grade 12 class --anyway --allow-unconfined').out).to.include(NAMES_PAT);
+    fs.rmSync(path.join(folder, 'ran'));
+    inCourse('replay pat --allow-unconfined');
+    expect(hasProgramRun()).to.equal(true);
 
     fs.rmSync(path.join(folder, 'ran'));
     editJson('raft/course.json', {seeds: 2});
-    expect(inCourse('replay pat --require-sandbox').err).to.include('needs sandbox tier 1 or 2');
-    const regraded = inCourse('regrade --require-sandbox');
+    expect(inCourse('replay pat --yes').err).to.match(/nothing was replayed.*--allow-unconfined/);
+    const regraded = inCourse('regrade --yes');
     expect(regraded.out).to.match(/Not graded by today's tests yet.*: pat$/m);
     expect(hasProgramRun()).to.equal(false);
 
     removeFolder(path.join(folder, 'class/pat'));
-    const {out} = inCourse('grade 12 class --anyway');
+    const {out} = inCourse('grade 12 class --anyway --allow-unconfined');
     expect(out.slice(0, out.indexOf('1 of 1'))).to.include(NAMES_PAT);
     expect(readGrade('raft/results/ada.json').sandbox.isSecure).to.equal(false);
   });

@@ -75,12 +75,8 @@ describe('the first lines of a run', () => {
       .to.deep.equal(['Sandbox: tier 1, own user. Secure.']);
   });
 
-  it('say what a submission could do where it is not', () => {
-    const [, ...third] = sandboxLines({tier: 3, name: 'own user', isSecure: false});
-    expect(third.join(' ')).to.include('read each file that all users may read')
-      .and.include('network');
-    const [, ...fourth] = sandboxLines({tier: 4, name: 'a process', isSecure: false});
-    expect(fourth.join(' ')).to.match(/^ *This machine has no sandbox\./)
-      .and.match(/read, change and delete your +files/);
+  it('say so if it is not', () => {
+    expect(sandboxLines({tier: 4, name: 'a process', isSecure: false}))
+      .to.deep.equal(['Sandbox: tier 4, a process. Not secure.']);
   });
 });

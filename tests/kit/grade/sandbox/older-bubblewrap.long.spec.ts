@@ -109,9 +109,8 @@ describe('a bubblewrap that does not start', () => {
     removeFolder(folder);
 
     expect(report.tier).to.equal(isRoot() ? 3 : 4);
-    const [line, danger] = sandboxLines(report);
-    expect(line).to.match(/^Sandbox: tier [34], .*\. Not secure: only for code of people you/)
+    const [line] = sandboxLines(report);
+    expect(line).to.match(/^Sandbox: tier [34], .*\. Not secure\./)
       .and.include(` No better one, because a program did not start: ${COMPLAINT}`);
-    expect(danger).to.match(/^ {2}A submission here can /);
   });
 });

@@ -14,8 +14,8 @@ export interface AutograderSettings {
   readonly labs: readonly number[];
   /** What Gradescope allows. When it ends a grader it keeps no results, so grading stops before. */
   readonly seconds: number;
-  /** Grades nobody unless code can be shut in securely. */
-  readonly requireSandbox: boolean;
+  /** Also grades code that the container cannot confine. */
+  readonly allowUnconfined?: boolean;
   readonly sandboxAtMost?: Tier;
   /** The bench sets this, to get the sandbox that a container would allow. */
   readonly sandboxDeno?: boolean;

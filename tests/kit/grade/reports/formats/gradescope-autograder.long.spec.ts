@@ -52,7 +52,7 @@ function zipWithCourseTests(folder: string): Buffer {
     .value({...process.env, FLOTILLA_COURSE_TESTS: folder});
   try {
     return autograderZip({
-      labs: [1], seconds: 600, requireSandbox: false, policy: POLICY,
+      labs: [1], seconds: 600, policy: POLICY,
     });
   } finally {
     variable.restore();
