@@ -61,7 +61,7 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
   notes.push(...describeStepGain(standing));
-  if (standing.isCapped) notes.push('capped by your course, because this code can lose data');
+  if (standing.isCapped) notes.push('capped, because this code can lose data');
   if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
     notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
   }

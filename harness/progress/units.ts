@@ -66,8 +66,8 @@ export function unitsOf(
 
 function kindOf(lab: Lab, course: Course): Unit['kind'] {
   if (lab.number < 0) return 'warm-up';
-  const points = course[lab.number]?.points;
-  const isCore = points === undefined ? lab.elective === undefined : points > 0;
+  const {points, isWithoutPolicy} = course[lab.number] ?? {};
+  const isCore = points === undefined || isWithoutPolicy ? lab.elective === undefined : points > 0;
   return isCore ? 'core' : 'elective';
 }
 

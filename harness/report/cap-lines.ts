@@ -1,10 +1,10 @@
 /**
- * Tells a student, at the end of a run, about the course's cap on labs that can lose data.
+ * Tells a student, at the end of a run, about the cap on labs that can lose data.
  *
  * Promises: a lab is named if the same failure would cap it in grading.
  * Read next: scenario/protection.ts; scenario/points.ts, which applies the cap.
  */
-import {capInWords, percent} from '../scenario/course';
+import {capInWords, isSelfStudy, percent} from '../scenario/course';
 import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {wrap} from '../world/text-layout';
@@ -15,7 +15,9 @@ const WIDTH = 100;
 export function capLines(results: readonly ScenarioResult[], cap: number): readonly string[] {
   const labs = new Set<string>();
   for (const {lab, part} of results.filter(canLoseData)) labs.add(`${lab}${part?.letter ?? ''}`);
-  if (labs.size === 0) return wrap(capInWords(cap), WIDTH);
-  return wrap(`While lab ${[...labs].join(' or ')} can lose data, your course gives it at most ` +
-    `${percent(cap)} of its points in grading.`, WIDTH);
+  // A learner has no grading to prepare for, and hears of the cap only when it applies.
+  if (labs.size === 0) return isSelfStudy() ? [] : wrap(capInWords(cap), WIDTH);
+  const share = `at most ${percent(cap)} of its points`;
+  const effect = isSelfStudy() ? `it earns ${share}` : `your course gives it ${share} in grading`;
+  return wrap(`While lab ${[...labs].join(' or ')} can lose data, ${effect}.`, WIDTH);
 }

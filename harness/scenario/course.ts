@@ -30,6 +30,8 @@ export interface CourseLab {
   readonly cap?: number;
   /** True if its public tests earn at least their step points. */
   readonly hasStepPoints?: true;
+  /** True if no policy names this lab, so that its points are those of its tests. */
+  readonly isWithoutPolicy?: true;
 }
 
 /** Keys are numbers of labs. */

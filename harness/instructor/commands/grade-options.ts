@@ -6,6 +6,7 @@
  */
 import path from 'node:path';
 import {coursePaths, findCourseFolder} from '../course-folder/course';
+import {findReleasedRules, readCopyRecord, readOutline} from '../handout/releases';
 import {minutesIn, momentWith, offsetMs} from '../points/calendar';
 import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
@@ -14,6 +15,7 @@ import {policyInFolder} from '../journal/graded-rules';
 import {editedPolicy, lastPolicyIn, withTodaysRules} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {courseSpecFiles} from '../../scenario/course-tests';
+import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs, findGraded, folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
@@ -88,6 +90,13 @@ export function policyAsked(file: string | undefined, ...results: readonly strin
   const isCourse = path.basename(file) === COURSE_FILE;
   const ofCourse = isCourse ? [coursePaths(path.dirname(file)).resultsFolder] : [];
   return policyInFolder(readPolicy(file, allLabs()), ...results, ...ofCourse);
+}
+
+/** Without a course, a copy's last release is all that shows by which rules its class goes. */
+export function policyForCopy(file: string, copyFolder: string): Policy {
+  if (path.basename(file) === COURSE_FILE) return policyAsked(file);
+  const record = readCopyRecord(String(readOutline(copyFolder).get('package.json')));
+  return withDefaultRules(readPolicy(file, allLabs()), findReleasedRules(record));
 }
 
 /** The course.json around the current folder, for commands that have no `--course`. */

@@ -23,11 +23,12 @@ import {countUncommitted} from '../handout/uncommitted';
 import {beginAt, writeCopy} from '../handout/write-copy';
 import type {Building} from '../handout/write-copy';
 import {counted} from '../../world/text-layout';
+import {definedFields} from '../../host/json';
 import {kitBuild} from '../../parts/build';
 import {EXIT} from '../../cli/exit-codes';
 import {refuseEarlySolutions} from './early-solutions';
 import {refuseFilledSkeleton} from './filled-skeleton';
-import {policyAsked} from './grade-options';
+import {policyForCopy} from './grade-options';
 import {checkReleasedText, notesOnOwnPages} from './release-text';
 import {releasedVersions} from './unreleased';
 import {leave, print} from '../../cli/leave';
@@ -66,7 +67,7 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
     throw new WrongUse('no folder for the copy was given: name one, such as --out ../student-kit');
   }
   const file = options.policy ?? swallowed('policy');
-  const policy = course?.policy ?? (file === undefined ? undefined : policyAsked(file));
+  const policy = course?.policy ?? (file === undefined ? undefined : policyForCopy(file, out));
   const asked = askedChoice(options, policy);
   const extent = extentOf(options.proof);
   const pages = course?.pages.check();
@@ -116,6 +117,7 @@ function askedChoice(options: HandoutOptions, policy: Policy | undefined): Asked
     answers: swallowed('answers') === 'true' || options.answers,
     hunts: options.hunts === true || swallowed('hunts') === 'true',
     courseFor: policy === undefined ? undefined : labs => courseFrom(policy, labs),
+    rules: policy && definedFields({safety: policy.safety, stepPoints: policy.stepPoints}),
   };
 }
 

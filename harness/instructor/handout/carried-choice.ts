@@ -8,14 +8,15 @@
 import {isPackedFile} from '../../tutor/hunt/hunted';
 import {readKitFile} from '../../parts/kit-files';
 import type {Course} from '../../scenario/course';
+import type {ScoringRules} from '../../scenario/default-rules';
 import {folderOf, isSearched} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ASSISTANT_FILE} from './assistant-page';
 import {ASSISTANTS, choose, filesOf, isUnlocked, unlockedNames} from './choice';
 import type {Assistant, Choice, Comments, Guidance} from './choice';
 import {commentedParts} from './full-comments';
-import {readCopyRecord} from './releases';
-import type {LastRelease} from './releases';
+import {findReleasedRules, readCopyRecord} from './releases';
+import type {CopyRecord, LastRelease} from './releases';
 
 /** An option that is undefined stays as it was, or has its default in a first release. */
 export interface AskedChoice {
@@ -27,6 +28,7 @@ export interface AskedChoice {
   readonly answers?: boolean | undefined;
   readonly hunts: boolean;
   readonly courseFor: ((labs: readonly Lab[]) => Course) | undefined;
+  readonly rules?: ScoringRules | undefined;
 }
 
 /** @throws UnknownLab */
@@ -47,6 +49,7 @@ export function carriedChoice(
     ...chosen, assistant: asked.assistant ?? before?.assistant ?? chosen.assistant,
     guidance: asked.guidance ?? before?.guidance ?? chosen.guidance,
     hasAnswers: asked.answers ?? before?.hasAnswers,
+    rules: asked.rules ?? before?.rules,
     isSelfStudy,
     beginsOnShortWay: before?.beginsOnShortWay === true && course === undefined,
     withHunts, ...course === undefined ? {} : {course},
@@ -68,9 +71,9 @@ function listAskedHunts(asked: AskedChoice, {labs}: Choice): readonly Lab[] {
 /** Copies of earlier kits did not record their options, so their files have to show them. */
 export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>): Choice {
   const textOf = (file: string): string => files.get(file)?.toString('utf8') ?? '';
-  const {course: scoring, handout} = readCopyRecord(textOf('package.json'));
-  // A learner's scoring comes from the kit, and makes no course.
-  const course = handout?.selfStudy === true ? undefined : scoring;
+  const record = readCopyRecord(textOf('package.json'));
+  const {handout} = record;
+  const course = findCourse(record);
   const finished = [...textOf('README.md').matchAll(/`skeleton\/(\S+)` \(lab \d+\) is finished/g)]
     .map(([, file = '']) => file);
   const chosen = choose(labs.join(','), handout?.unlock ?? finished);
@@ -84,6 +87,7 @@ export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>)
     ...chosen, comments: isFull ? 'full' : 'brief',
     guidance: handout?.guidance === 'less' ? 'less' : 'full',
     hasAnswers: handout?.answers,
+    rules: findReleasedRules(record),
     isSelfStudy: handout?.selfStudy === true,
     beginsOnShortWay: handout?.way === 'short',
     assistant: ASSISTANTS.find(one => one === handout?.assistant) ??
@@ -91,6 +95,13 @@ export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>)
     withHunts: chosen.labs.filter(lab => packed.some(file => file.includes(`/${folderOf(lab)}.`))),
     ...course === undefined ? {} : {course},
   };
+}
+
+/** Scoring that comes from the kit, as a learner's does, makes no course. */
+function findCourse({course = {}, handout}: CopyRecord): Course | undefined {
+  const ofPolicy = Object.entries(course).filter(([, lab]) => lab.isWithoutPolicy !== true);
+  if (handout?.selfStudy === true || ofPolicy.length === 0) return undefined;
+  return Object.fromEntries(ofPolicy);
 }
 
 /** Whether a file has a comment that only the reference has today. */

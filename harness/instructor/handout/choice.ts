@@ -5,12 +5,13 @@
  * Promises: an unknown or doubtful name is refused in one line that says what would be right.
  * Read next: copy-files.ts.
  */
-import type {Course} from '../../scenario/course';
+import type {Course, CourseLab} from '../../scenario/course';
+import {withDefaultRules} from '../../scenario/default-rules';
+import type {ScoringRules} from '../../scenario/default-rules';
 import {
   allLabs, coreLabs, findLab, findGraded, isSearched, needsOf, UnknownLab, withNeeded,
 } from '../../scenario/labs';
 import type {Lab, NamedLab} from '../../scenario/labs';
-import {USUAL_STEP_LABS} from '../../scenario/step-points';
 
 export interface Choice {
   /** In order; never empty. */
@@ -30,6 +31,8 @@ export interface Choice {
   readonly beginsOnShortWay?: boolean;
   /** Points and due dates, if the instructor named a policy. */
   readonly course?: Course;
+  /** The cap and the step points, if a policy or an earlier release has decided them. */
+  readonly rules?: ScoringRules | undefined;
   /** Files that students have already, and whose new text lies outside `skeleton/`. */
   readonly setApart?: readonly string[];
   /** A course's own pages and pictures, by their paths in the kit. They replace the kit's. */
@@ -56,12 +59,20 @@ export interface OwnedFile {
   readonly lab: Lab;
 }
 
-/** Says how a copy counts points. A learner has no course, but gets a new one's step points. */
-export function scoringOf({labs, course, isSelfStudy}: Choice): Course | undefined {
-  if (course !== undefined || isSelfStudy !== true) return course;
-  const withSteps = labs.filter(({number}) => USUAL_STEP_LABS.includes(number));
-  return Object.fromEntries(withSteps.map(({number, points}) =>
-    [number, {points, share: 1, hasStepPoints: true}]));
+export function decideRules({rules}: Choice): ScoringRules {
+  return rules ?? withDefaultRules({});
+}
+
+/** Says how a copy counts points. A lab that no policy names has its own points and the rules. */
+export function scoringOf(choice: Choice): Course {
+  const {safety: {labAtMost: cap = 1} = {}, stepPoints = []} = decideRules(choice);
+  const withoutPolicy = ({number, points}: Lab): CourseLab => ({
+    points, share: 1, isWithoutPolicy: true,
+    ...cap < 1 && {cap},
+    ...stepPoints.includes(number) && {hasStepPoints: true},
+  });
+  return Object.fromEntries(choice.labs.map(lab =>
+    [lab.number, choice.course?.[lab.number] ?? withoutPolicy(lab)]));
 }
 
 /** @throws UnknownLab */

@@ -91,7 +91,8 @@ and removes the kit's outdated ones. You may skip releases, and you may also sta
 
 export function handoutPage(choice: Choice): string {
   const source = readPageSource(HANDOUT, choice).toString('utf8');
-  const page = withCourseCap(withStepPoints(source, scoringOf(choice)), choice.course);
+  const scoring = scoringOf(choice);
+  const page = withCourseCap(withStepPoints(source, scoring), scoring);
   let text = withCourseTable(page, choice.course, choice.labs);
   if (!offersShortWay(choice)) text = withoutSections(text, 'way');
   const isWhole = absentLabs(choice).length === 0 && notes(choice) === '' &&

@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {liesIn} from '../../parts/kit-files';
 import type {Course} from '../../scenario/course';
+import type {ScoringRules} from '../../scenario/default-rules';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
 import {labNumbered, labsUsedBy} from '../../scenario/labs';
 import {newestRelease, releaseNotesFile, RELEASES_FOLDER} from '../../scenario/release-notes';
@@ -46,6 +47,7 @@ export interface CopyRecord {
     readonly answers?: boolean;
     readonly selfStudy?: boolean;
     readonly way?: string;
+    readonly rules?: ScoringRules;
     readonly comments: string; readonly assistant: string; readonly unlock: readonly string[];
   };
 }
@@ -106,6 +108,19 @@ export function readCopyRecord(packageText: string): CopyRecord {
   } catch {
     return {};
   }
+}
+
+/**
+ * Returns the cap and the step points that a class has been shown, and undefined for any other
+ * copy. Earlier kits did not record them, so the labs have to show them.
+ */
+export function findReleasedRules(record: CopyRecord): ScoringRules | undefined {
+  const {role, course = {}, handout} = record;
+  if (role !== 'student' || handout?.selfStudy === true) return undefined;
+  if (handout?.rules !== undefined) return handout.rules;
+  const labAtMost = Object.values(course).find(({cap}) => cap !== undefined)?.cap;
+  const stepPoints = Object.keys(course).map(Number).filter(lab => course[lab]?.hasStepPoints);
+  return {...labAtMost !== undefined && {safety: {labAtMost}}, stepPoints};
 }
 
 /** Reads the files that describe a copy. An assistant's clone of a course has only its zip. */

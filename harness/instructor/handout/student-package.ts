@@ -11,7 +11,9 @@ import {root} from '../../host/register.js';
 import {buildDigest, kitVersion} from '../../parts/build';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {absentFiles, absentLabs, filesOf, neededFiles, scoringOf, unlockedNames} from './choice';
+import {
+  absentFiles, absentLabs, decideRules, filesOf, neededFiles, scoringOf, unlockedNames,
+} from './choice';
 import type {Choice} from './choice';
 import {givenImports, partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
@@ -46,16 +48,15 @@ const SCRIPTS = ['test', 'replay', 'coverage', 'cluster'];
 export function studentPackage(choice: Choice, packages: readonly string[]): Json {
   const {description, license, engines, bin, exports, imports, scripts, nyc, dependencies} =
     readJson('package.json') as KitPackage & Json;
-  const course = scoringOf(choice);
   return {
     name: 'flotilla', version: kitVersion(), description, license, private: true, engines,
     flotilla: {role: 'student', kit: kitVersion(), build: buildDigest(), ...labsNotHere(choice),
-      ...course === undefined ? {} : {course},
+      course: scoringOf(choice),
       handout: {
         comments: choice.comments, assistant: choice.assistant, unlock: unlockedNames(choice),
         guidance: choice.guidance,
         answers: choice.hasAnswers,
-        ...choice.isSelfStudy === true ? {selfStudy: true} : {},
+        ...choice.isSelfStudy === true ? {selfStudy: true} : {rules: decideRules(choice)},
         ...choice.beginsOnShortWay === true ? {way: 'short'} : {},
       },
       pages: digestPages(choice)},

@@ -1,15 +1,23 @@
-/** A copy has step points if its policy says so, or if it is a learner's. */
+/** A copy has step points and a cap, unless its policy or its earlier releases lack them. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {policyForCopy} from '../../../harness/instructor/commands/grade-options';
 import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import {choose} from '../../../harness/instructor/handout/choice';
+import {choose, scoringOf} from '../../../harness/instructor/handout/choice';
 import type {Choice} from '../../../harness/instructor/handout/choice';
 import {handoutPage} from '../../../harness/instructor/handout/pages';
 import {changesOfLab} from '../../../harness/instructor/handout/release-changes';
 import {studentPackage} from '../../../harness/instructor/handout/student-package';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {unitsOf} from '../../../harness/progress/units';
 import {hasStepPoints} from '../../../harness/scenario/course';
 import type {CopySettings, Course} from '../../../harness/scenario/course';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {makeScratchFolder} from '../submission/scratch-folder';
+
+const OLD_COPY = {flotilla: {role: 'student'}};
 
 describe('the step points of a copy', () => {
   const plain = choose('1,3,4');
@@ -22,27 +30,71 @@ describe('the step points of a copy', () => {
     return choice.labs.map(({number}) => number).filter(lab => hasStepPoints(lab, course));
   }
 
+  function update(packageJson: object, {has = [1], adds = '3,4'} = {}): Choice {
+    const files = new Map([['package.json', Buffer.from(JSON.stringify(packageJson))]]);
+    return carriedChoice({
+      labs: adds, unlock: [], comments: undefined, assistant: undefined, hunts: false,
+      courseFor: undefined,
+    }, {files, labs: has});
+  }
+
   it('are those of the policy, and its handout explains them', () => {
     const choice = {...plain, course: courseWith([4, 5])};
     expect(listStepLabs(choice)).to.deep.equal([4]);
     expect(handoutPage(choice)).to.include('In lab 4, each step with graded tests');
   });
 
-  it('are off without a policy', () => {
-    expect(listStepLabs(plain)).to.deep.equal([]);
-    expect(handoutPage(plain)).to.not.include('step points');
+  it('are on without a policy, as is the cap, and the handout explains both', () => {
+    expect(listStepLabs(plain)).to.deep.equal([3, 4]);
+    expect(handoutPage(plain)).to.include('In labs 3 and 4, each step').and.include('70 %');
+  });
+
+  it('come with later labs, and make no course of the copy', () => {
+    const updated = update(studentPackage(choose('1'), []));
+    expect(listStepLabs(updated)).to.deep.equal([3, 4]);
+    expect(updated.course).to.equal(undefined);
+  });
+
+  it('follow the last policy in labs that are released without one', () => {
+    const rules = {safety: {labAtMost: 0.5}, stepPoints: [4]};
+    const first = choose('1');
+    const course = courseFrom({...DEFAULT_POLICY, ...rules}, first.labs);
+    const updated = update(studentPackage({...first, course, rules}, []));
+    expect(listStepLabs(updated)).to.deep.equal([4]);
+    expect(scoringOf(updated)[4]).to.include({cap: 0.5});
+  });
+
+  it('stay off, as does the cap, in all later releases of a copy that had neither', () => {
+    const second = studentPackage(update(OLD_COPY, {adds: '2'}), []);
+    const third = update(second, {has: [1, 2]});
+    expect(listStepLabs(third)).to.deep.equal([]);
+    expect(handoutPage(third)).to.not.include('70 %');
+  });
+
+  it('stay off in such a copy if its policy omits them', () => {
+    const folder = makeScratchFolder('flotilla-copy-rules-');
+    const policyFile = path.join(folder, 'policy.json');
+    try {
+      fs.writeFileSync(policyFile, '{}');
+      expect(policyForCopy(policyFile, folder)).to.include.keys('safety', 'stepPoints');
+      fs.writeFileSync(path.join(folder, 'package.json'), JSON.stringify(OLD_COPY));
+      expect(policyForCopy(policyFile, folder)).to.not.have.any.keys('safety', 'stepPoints');
+    } finally {
+      removeFolder(folder);
+    }
   });
 
   it('are on for a learner, whose copy is still no course after an update', () => {
     expect(handoutPage(alone)).to.include('In labs 3 and 4, each step with graded tests');
-    const packageText = JSON.stringify(studentPackage(alone, []));
-    const files = new Map([['package.json', Buffer.from(packageText)]]);
-    const updated = carriedChoice({
-      labs: undefined, unlock: [], comments: undefined, assistant: undefined, hunts: false,
-      courseFor: undefined,
-    }, {files, labs: [1, 3, 4]});
+    const updated = update(studentPackage(alone, []), {has: [1, 3, 4]});
     expect(updated.isSelfStudy).to.equal(true);
     expect(listStepLabs(updated)).to.deep.equal([3, 4]);
+  });
+
+  it('leave an elective an elective', () => {
+    const choice = choose('1,9');
+    const units = unitsOf(choice.labs, () => '', scoringOf(choice));
+    expect(units.at(-1)).to.include({kind: 'elective', cap: 0.7});
   });
 
   it('are in the notes of the release that adds or removes them', () => {
