@@ -13,6 +13,7 @@ import {root} from '../host/register.js';
 import {findNamed, usualLabs} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {findSubject, subjectFiles} from '../scenario/subject';
+import {setAside} from '../system/others-files';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave, print} from './leave';
 
@@ -25,6 +26,10 @@ export async function coverageCommand(
     ? usualLabs().map(lab => ({lab})) : labsNamed.map(findNamed);
   const files = subjectFiles(subject,
     named.flatMap(({lab, part}) => part?.files ?? lab.files.map(({file}) => file)));
+  const page = path.join(userFolder, 'coverage/index.html');
+  // The pages of nyc name istanbul, the library that writes them.
+  const isOthers = fs.existsSync(page) && !fs.readFileSync(page, 'utf8').includes('istanbul');
+  if (isOthers) print(setAside(page));
   const words = [
     path.join(packageFolder('nyc'), 'bin/nyc.js'), '--extension', '.ts', '--all',
     '--reporter', 'text', '--reporter', 'html', ...files.flatMap(file => ['--include', file]),
@@ -45,7 +50,6 @@ export async function coverageCommand(
     nyc.stderr.pipe(process.stderr);
     nyc.on('close', (exit, signal) => resolve(exit ?? 128 + os.constants.signals[signal!]));
   });
-  const page = path.join(userFolder, 'coverage/index.html');
   if (fs.existsSync(page)) {
     print(`Line by line: ${path.relative(process.cwd(), page)}`);
   }

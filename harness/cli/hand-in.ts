@@ -28,9 +28,11 @@ import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import type {GradedTexts} from '../submission/checksum';
 import {packHandIn} from '../submission/hand-in-zip';
+import {RECEIPT_FILE} from '../submission/zip-format';
 import {statsOf} from '../system/folder-entries';
 import {rename} from '../system/held-files.js';
 import {testCommandHere} from '../system/npm-test';
+import {setAside} from '../system/others-files';
 import {WrongUse} from '../system/wrong-use';
 import {counted, wrap} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
@@ -61,6 +63,8 @@ export async function handInCommand(
   const subject = findSubject(options.subject ?? 'skeleton');
   const {zip, texts, checksum, checksumInGit, warnings} = packHandIn(subject);
   fs.writeFileSync(`${file}.part`, zip);
+  const isNamed = options.out !== undefined && path.resolve(options.out) === file;
+  if (!isNamed && isOthersZip(file)) print(setAside(file));
   rename(`${file}.part`, file);
   const languages: string[] = [];
   for (const lab of allLabs().filter(({isFromScratch}) => isFromScratch === true)) {
@@ -134,6 +138,11 @@ function describeLoadErrors(
 ): readonly string[] {
   const read = codeReader(file => texts.get(file.replace(/^skeleton\//, ''))?.toString());
   return loadReportLines(findLoadErrors(results), read, look);
+}
+
+/** Each zip of the kit has a receipt, and a zip does not compress its files' names. */
+function isOthersZip(file: string): boolean {
+  return statsOf(file)?.isFile() === true && !fs.readFileSync(file).includes(RECEIPT_FILE);
 }
 
 /** @throws WrongUse */

@@ -93,11 +93,26 @@ function eraseLines(lines: readonly string[]): void {
   output.print(writeErasure(lines, output.size()?.columns));
 }
 
+/** People edit stories. A hidden copy of each shows whether somebody has. */
+function saveEditedStory(file: string, text: string): void {
+  const copy = path.join(path.dirname(file), `.${path.basename(file)}.written`);
+  const read = (place: string): string | undefined =>
+    (fs.existsSync(place) ? fs.readFileSync(place, 'utf8') : undefined);
+  const present = read(file);
+  const isEdited = present !== undefined && present !== text && present !== read(copy);
+  if (isEdited) {
+    const {setAside} = require('../system/others-files') as typeof import('../system/others-files');
+    setAside(file);
+  }
+  fs.writeFileSync(copy, text);
+}
+
 export function traceFilesIn(folder: string, shownAs: string): TraceFiles {
   return {
     keepTrace(name, text) {
       try {
         fs.mkdirSync(folder, {recursive: true});
+        if (name.endsWith('.story')) saveEditedStory(path.join(folder, name), text);
         fs.writeFileSync(path.join(folder, name), text);
       } catch {
         return null;

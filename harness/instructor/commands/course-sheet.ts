@@ -22,7 +22,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {worthOf} from '../points/policy';
 import {fileNames} from '../reports/formats/plain-text';
 import {writeWhole} from '../reports/report-writer';
-import {REPORTS} from '../reports/reports';
+import {REPORTS} from '../reports/report-files';
 import {wholeLab} from './grade-options';
 
 export interface SheetOptions {
@@ -86,7 +86,7 @@ function refuseUnfitPath(file: string, {resultsFolder}: CourseFolder): void {
   if (!/\.csv$/i.test(file)) throw new WrongUse('--out must name a file that ends in .csv');
   const [top = ''] = path.relative(resultsFolder, file).split(path.sep);
   if (!REPORTS.includes(top)) return;
-  throw new WrongUse(`every command rewrites results/${top}, so a sheet there would be lost: ` +
+  throw new WrongUse(`results/${top} is kept for the reports: ` +
     'choose another file with --out');
 }
 

@@ -29,6 +29,7 @@ import {refuseFileTimes} from './required-times';
 import type {TimeFlags} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
+import {refuseInputAsOutput} from '../../system/others-files';
 import {WrongUse} from '../../system/wrong-use';
 
 export interface GradeOneOptions extends SandboxFlags, TimeFlags {
@@ -61,6 +62,8 @@ const HOURS_24 = 86_400;
 
 /** @throws WrongUse */
 export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
+  refuseInputAsOutput('--out', options.out,
+    [named, options.policy, options.roster, options.metadata, options.settings]);
   const settings = settingsFrom(options.settings);
   const labs = options.lab === undefined && settings !== undefined
     ? allLabs().filter(({number}) => settings.labs.includes(number)) : labsAsked(options.lab);

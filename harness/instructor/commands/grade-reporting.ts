@@ -20,6 +20,7 @@ import {ALWAYS, REPORT_MAKERS} from '../reports/reports';
 import {chooseLook} from '../../report/look';
 import type {Look} from '../../report/look';
 import {wholeLab} from './grade-options';
+import {checkResultsFolder} from './results-folder';
 import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -33,6 +34,7 @@ export interface ReportingOptions {
   readonly reportedCourse?: ReportContext['course'];
   readonly moodle?: string;
   readonly moodleLab?: string;
+  readonly roster?: string;
   readonly compare?: string;
   readonly plain?: boolean;
   /** Nothing is written, so no folder is made. */
@@ -62,6 +64,7 @@ export function setUpReporting(options: ReportingOptions): Reporting {
     checksum => readKeptFiles(keptFolderWithin(out), checksum);
   const files = {...filesFrom(options), course: options.reportedCourse, readFiles};
   const former = compare === undefined ? undefined : formerFrom(compare);
+  checkResultsFolder(out, makers, [options.canvas, options.moodle, options.roster]);
   // --out may name a folder that has other uses, such as a home folder.
   returnToOwnerAtExit(out, {onlyNewFiles: true});
   const outFolder = options.dryRun === true ? path.resolve(out)

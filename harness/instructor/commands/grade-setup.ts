@@ -49,6 +49,7 @@ import {
 } from '../people/who-is-who';
 import {refuseFileTimes} from './required-times';
 import type {TimeFlags} from './required-times';
+import {refuseResultsInClass} from './results-folder';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
@@ -108,7 +109,7 @@ export function setUp(
 ): Setup {
   const isSample = named === undefined || isSamplesFolder(path.resolve(named));
   const folder = isSample ? samplesFolder() : path.resolve(named);
-  const options = isSample ? besideRealClass(given) : given;
+  const options = isSample ? besideRealClass(given) : outsideClass(given, folder);
   const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const classList = course?.classList ?? [];
@@ -252,6 +253,12 @@ function withDates(act: ActLine, {files: {moodle: given}, outFolder}: Reporting,
   const dated = filter.filterAct({...act, worksheet}) ?? act;
   const isReplaced = hasReplacedWorksheet(dated, readActLines(journalFile(outFolder)));
   return isReplaced ? {act, notes: [REPLACED_WORKSHEET]} : {act: dated, notes: []};
+}
+
+/** @throws WrongUse */
+function outsideClass(options: GradeOptions, classFolder: string): GradeOptions {
+  refuseResultsInClass(options.out, classFolder);
+  return options;
 }
 
 /** The samples go to a folder of their own if the results hold a real class. */

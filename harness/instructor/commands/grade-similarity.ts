@@ -12,7 +12,7 @@ import type {People} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {Findings} from '../reports/findings';
 import type {Excerpt, PairFinding, PairSide} from '../reports/findings';
-import {writeWhole} from '../reports/report-writer';
+import {ownReports} from '../reports/report-files';
 import {REGIONS_MAX, SIMILAR_PAGE} from '../reports/similar-pairs';
 import type {Document} from '../similarity/document';
 import type {Lines} from '../similarity/regions';
@@ -47,8 +47,8 @@ export async function keepSimilarPairs(
   }
   return () => {
     // The reports have no list if no pair was found, and a shard has no reports.
-    const list = path.join(outFolder, 'similarity.csv');
-    if (!fs.existsSync(list)) writeWhole(list, similarityCsv(report));
+    const own = ownReports(outFolder);
+    if (!own.isUnchanged('similarity.csv')) own.write('similarity.csv', similarityCsv(report));
     print('', ...similarityLines(report), `The list is in ${outShown}/similarity.csv`);
     const page = `report/${SIMILAR_PAGE}`;
     if (fs.existsSync(path.join(outFolder, page))) print(`The code is in ${outShown}/${page}`);

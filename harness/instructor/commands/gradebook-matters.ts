@@ -13,6 +13,7 @@ import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
 import {findTeam, formerWords, IN_TEXT, listingMatter} from '../reports/matters';
+import {ownReports} from '../reports/report-files';
 import {ReportMemory} from '../reports/report-memory';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import type {UploadNote} from '../reports/upload-note';
@@ -79,7 +80,8 @@ function tryUploads(
   };
   const context: ReportContext = {
     ...files, ...findUploads(classGrades, askedLabs),
-    policy, kit, tell, memory: new ReportMemory(outFolder), canvasWork: findCanvasWork(classGrades),
+    policy, kit, tell, memory: new ReportMemory(ownReports(outFolder)),
+    canvasWork: findCanvasWork(classGrades),
   };
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);

@@ -19,6 +19,7 @@ import {
 import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import type {ConfinementFlags} from './sandbox-options';
+import {refuseInputAsOutput} from '../../system/others-files';
 import {WrongUse} from '../../system/wrong-use';
 
 /** Gradescope lets an instructor raise its limit to this. */
@@ -36,6 +37,7 @@ export interface GradescopeOptions extends ConfinementFlags {
 export async function gradescopeCommand(options: GradescopeOptions): Promise<void> {
   const minutes = wholeNumber(options.minutes, '--minutes', MINUTES_LEAST, MINUTES_MOST);
   const policyFile = options.policy ?? courseFileAround();
+  refuseInputAsOutput('--out', options.out, [policyFile]);
   // The policy comes first, because a course.json says where the course's own tests are.
   const policy = policyAsked(policyFile);
   const asked = labsAsked(options.lab);

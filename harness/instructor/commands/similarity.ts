@@ -14,6 +14,7 @@ import type {SimilarityOptions, SimilarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
 import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
+import {refuseInputAsOutput} from '../../system/others-files';
 import {WrongUse} from '../../system/wrong-use';
 import {submissionsNamed} from './class-named';
 import {fileNamesAsked} from './grade-options';
@@ -30,6 +31,7 @@ export async function similarityCommand(
   folder: string, {past = [], top, csv, fileNames: given}: SimilarityCommandOptions,
 ): Promise<void> {
   const count = wholeNumber(top, '--top', 1, 10_000);
+  if (csv !== undefined) refuseInputAsOutput('--csv', csv, [folder, ...past]);
   const fileNames = fileNamesAsked(given, folder);
   for (const each of [folder, ...past]) requireSubmissions(each, fileNames);
   if (given !== undefined && !isZip(folder)) submissionsNamed(folder, folder, undefined, given);

@@ -31,10 +31,11 @@ import {listSampleDigests} from '../grader/sample-code';
 import {howToRunPrograms, NotSecure, openSandbox, planSandbox} from '../grader/sandbox-tier';
 import {tryLanguages} from '../grader/sandbox/language-trial';
 import {VERDICTS} from '../grader/verdicts/store';
+import {CannotWrite} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
 import type {ClassGrades} from '../points/class-grades';
 import type {Policy} from '../points/policy';
-import {REPLAYS} from '../reports/reports';
+import {ownReports, REPLAYS} from '../reports/report-files';
 import {chooseReplay, findGrade, gradeLabel} from './replay-choice';
 import type {ReplayChoice} from './replay-choice';
 import {explainDifference, findRecordedRun} from './replay-difference';
@@ -219,15 +220,21 @@ class StudentReplay {
 
   /** Each submission has its own folder, because two students may fail on the same seed. */
   private traceFiles(): TraceFiles {
-    const replays = path.join(this.source.resultsFolder, REPLAYS);
-    const folder = path.join(replays, this.choice.graded.checksum ?? 'submission');
-    const files = traceFilesIn(folder, path.relative('.', folder).replaceAll(path.sep, '/'));
+    const own = ownReports(this.source.resultsFolder);
+    const inner = `${REPLAYS}/${this.choice.graded.checksum ?? 'submission'}`;
+    const shown = path.relative('.', own.placeOf(inner)).replaceAll(path.sep, '/');
     return {
-      ...files,
+      ...traceFilesIn(own.placeOf(inner), shown),
       keepTrace(name, text) {
-        const file = files.keepTrace(name, text);
-        if (file !== null) fs.writeFileSync(path.join(replays, '.gitignore'), '*\n');
-        return file;
+        try {
+          own.write(`${inner}/${name}`, text);
+          const ignoreFile = `${REPLAYS}/.gitignore`;
+          if (!fs.existsSync(own.placeOf(ignoreFile))) own.write(ignoreFile, '*\n');
+        } catch (error) {
+          if (error instanceof CannotWrite) return null;
+          throw error;
+        }
+        return `${shown}/${name}`;
       },
     };
   }

@@ -12,11 +12,12 @@ import {filteredLines, needsFiltering, replaceJournal} from '../journal/filtered
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {journalsIn} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
-import {MOVED_POINTS} from '../points/moved-points';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
-import {writeWhole} from '../reports/report-writer';
-import {FORMER, REPORTS, submissionIn} from '../reports/reports';
+import {FORMER, RECORD_FOLDER} from '../reports/own-files';
+import {MOVED_POINTS, ownReports, REPORTS, submissionIn} from '../reports/report-files';
+import {readRange, writeWhole} from '../reports/whole-files';
 import {VERDICTS} from '../grader/verdicts/store';
+import {statsOf} from '../../system/folder-entries';
 import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
 import type {CourseFolder} from './course';
@@ -26,14 +27,51 @@ const GENERATED = [...REPORTS, FORMER, VERDICTS, MOVED_POINTS];
 /** GitHub warns of files from 50 MB on, and refuses those of 100 MB. */
 const JOURNAL_BYTES_MAX = 45e6;
 
-/** Each file sync has its own words for such a copy: 'journal (1).jsonl', 'journal-PC.jsonl'. */
+/** This file lists the stamps of the merged copies that were left in place. */
+const MERGED_COPIES = `${RECORD_FOLDER}/merged-journals.txt`;
+const JOURNAL_LINE = /"kind":"(run|act|found|people|seen|grade)"/;
+const JOURNAL_START_BYTES = 64 * 1024;
+
+/**
+ * Lists the copies that are still to be merged. Each file sync has its own words for one, such as
+ * 'journal (1).jsonl' or 'journal-PC.jsonl'.
+ */
 export function conflictedCopies(journal: string): readonly string[] {
   const folder = path.dirname(journal);
   if (!fs.existsSync(folder)) return [];
   const known = journalsIn(folder);
   return fs.readdirSync(folder).sort()
     .filter(name => /^journal(?:.+\.jsonl$|\.jsonl.*conflict)/i.test(name))
-    .map(name => path.join(folder, name)).filter(file => !known.includes(file));
+    .map(name => path.join(folder, name)).filter(file => !known.includes(file))
+    .filter(file => holdsJournal(file) && !readMergedStamps(folder).includes(stampCopy(file)));
+}
+
+function holdsJournal(file: string): boolean {
+  return statsOf(file)?.isFile() === true &&
+    JOURNAL_LINE.test(readRange(file, 0, JOURNAL_START_BYTES).toString('latin1'));
+}
+
+function stampCopy(file: string): string {
+  const {size, mtimeMs} = fs.statSync(file);
+  return `${size} ${mtimeMs}`;
+}
+
+function readMergedStamps(folder: string): readonly string[] {
+  const file = path.join(folder, MERGED_COPIES);
+  return fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split('\n') : [];
+}
+
+/** Only a name that says "conflict" is surely a file sync's. Any other may be somebody's backup. */
+function retireCopy(copy: string): string {
+  const [folder, name] = [path.dirname(copy), path.basename(copy)];
+  if (/conflict/i.test(name)) {
+    removeNow(copy);
+    return `Merged and removed the conflicted copy ${name}`;
+  }
+  ownReports(folder).adoptEarlier();
+  const stamps = [...readMergedStamps(folder), stampCopy(copy)];
+  writeWhole(path.join(folder, MERGED_COPIES), stamps.join('\n'));
+  return `Merged ${name}, in case it is a conflicted copy. You may delete it`;
 }
 
 /**
@@ -46,8 +84,7 @@ export function reuniteJournal(journal: string): readonly string[] {
   const filter = new ForgottenFilter(all);
   if (copies.length === 0 && !needsFiltering(journal, filter)) return [];
   replaceJournal(all, draft => writeJournal(draft, filteredLines(all, filter)));
-  for (const copy of copies) removeNow(copy);
-  return copies.map(copy => `Merged and removed the conflicted copy ${path.basename(copy)}`);
+  return copies.map(retireCopy);
 }
 
 export function notesOnSize(journal: string): readonly string[] {

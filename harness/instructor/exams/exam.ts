@@ -13,13 +13,16 @@ import {notesBelowServers, pictureOf} from '../../tutor/quiz/picture';
 import {letterOf} from '../../tutor/quiz/question-text';
 import type {Question} from '../../tutor/quiz/question';
 import {html} from '../../report/markup';
+import {WrongUse} from '../../system/wrong-use';
 import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {plainCell} from '../reports/formats/plain-text';
 import {fileNamesOf} from '../reports/html/file-names';
-import {writeWhole} from '../reports/report-writer';
+import {IN_THE_WAY} from '../reports/own-files';
+import {writeWhole} from '../reports/whole-files';
 import type {AskedAbout} from './ask-submission';
 import {ANSWERS_FILE, COLUMNS, EXAM_FILE, KEY_FILE, KEY_PAGE} from './exam-files';
+import {listExamFiles, ownExamFiles, pageOfSheet, SHEETS_PAGE} from './own-exam-files';
 import type {Exam, KeptSheet, WantedExam} from './kept-exam';
 import {nameWithId, sheetsPage} from './sheet';
 import type {Sheet} from './sheet';
@@ -83,12 +86,20 @@ export function writeExam(folder: string, exam: Exam, keptCount = 0): string {
   const write = (name: string, text: string): void => {
     writeWhole(path.join(folder, name), text);
   };
+  const own = ownExamFiles(folder);
+  const names = listExamFiles(sheets);
+  const blocked = [...names, ...keptCount === 0 ? [ANSWERS_FILE] : []]
+    .find(name => own.isBlocked(name));
+  if (blocked !== undefined) throw new WrongUse(`${own.placeOf(blocked)}: ${IN_THE_WAY}`);
+  own.adoptEarlier();
   // This file comes first, because a second run can restore all others from it.
   write(EXAM_FILE, `${JSON.stringify(exam, undefined, 1)}\n`);
-  write(KEY_FILE, listText(sheets, 'key'));
-  write(KEY_PAGE, keyPage(sheets));
-  write('sheets.html', sheetsPage(sheets, false));
-  for (const sheet of sheets) write(`pages/${sheet.file}.html`, sheetsPage([sheet], true));
+  own.write(KEY_FILE, listText(sheets, 'key'));
+  own.write(KEY_PAGE, keyPage(sheets));
+  own.write(SHEETS_PAGE, sheetsPage(sheets, false));
+  for (const sheet of sheets) own.write(pageOfSheet(sheet.file), sheetsPage([sheet], true));
+  own.keepOnly(names);
+  if (keptCount === 0) own.makeRoom(ANSWERS_FILE);
   const list = path.join(folder, ANSWERS_FILE);
   const isUntouched = keptCount === 0 || !fs.existsSync(list) ||
     fs.readFileSync(list, 'utf8') === listText(sheets.slice(0, keptCount), 'blank');

@@ -10,7 +10,8 @@ import {root} from '../../host/register.js';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {listFilesDeep} from '../../system/folder-entries';
 import {isFolder, rename} from '../../system/held-files.js';
-import {removeFolder, removeNow} from '../../system/remove-folder.js';
+import {setAside} from '../../system/others-files';
+import {removeFolder} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
@@ -148,7 +149,8 @@ export function samplesFolder(place = buildFolder): string {
   writeFilesInto(made, samples);
   try {
     // Another process may have written the same meanwhile, and read it already.
-    if (!holds(folder, samples)) removeNow(folder);
+    const isChanged = fs.existsSync(folder) && !holds(folder, samples);
+    if (isChanged) process.stdout.write(`${setAside(folder)}\n`);
     rename(made, folder);
   } catch {
     const isThere = holds(folder, samples);

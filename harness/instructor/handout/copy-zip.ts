@@ -18,6 +18,12 @@ export const EXECUTABLE = 'harness/cli/flotilla.js';
 const DATE = '2026-01-01T00:00:00';
 const UNIX = 3;
 
+/** The first entry's time tells, because no other program dates its files so. */
+export function isZipOfKit(zip: Buffer): boolean {
+  const timeOf = (bytes: Buffer): Buffer => bytes.subarray(10, 14);
+  return timeOf(zip).equals(timeOf(zipOf(new Map([['any', Buffer.alloc(0)]]), 'any')));
+}
+
 export function fileMode(file: string): number {
   return file === EXECUTABLE ? 0o755 : 0o644;
 }

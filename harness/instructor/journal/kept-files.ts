@@ -11,7 +11,9 @@ import path from 'node:path';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {whyPassedOver} from '../../submission/file-rule';
+import {listFilesDeep} from '../../system/folder-entries';
 import {rename, uniqueName} from '../../system/held-files.js';
+import {setAside} from '../../system/others-files';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
 import {HandIns} from './hand-ins';
@@ -19,6 +21,7 @@ import {CannotWrite, journalsIn} from './journal';
 import {readLines} from './journal-lines';
 
 const CHECKSUM = /^[\da-f]{12}$/;
+const KEPT_OR_EDITED = /^[\da-f]{12}(-edited-\d+)?$/;
 const DRAFT = /^[\da-f]{12}\.\d+$/;
 /** A draft is written again if another command has removed it. */
 const DRAFT_TRIES = 3;
@@ -44,7 +47,7 @@ export function keepFiles(keptFolder: string, texts: GradedTexts, tries = DRAFT_
     writeFilesInto(draft, files);
     // Another command may have taken the draft for a killed grader's, and removed it.
     writeFilesInto(draft, files.filter(([name]) => !fs.existsSync(path.join(draft, name))));
-    if (fs.existsSync(folder) && !isKept()) removeNow(folder);
+    if (fs.existsSync(folder) && !isKept()) clearDamaged(folder, new Map(files));
     rename(draft, folder);
   } catch (error) {
     removeFolder(draft);
@@ -53,6 +56,14 @@ export function keepFiles(keptFolder: string, texts: GradedTexts, tries = DRAFT_
     // Another shard may have kept the same files meanwhile.
     if (!isKept()) throw new CannotWrite(`cannot write ${folder}`, error);
   }
+}
+
+/** A tutor may have tried a correction in the folder. */
+function clearDamaged(folder: string, files: ReadonlyMap<string, Buffer>): void {
+  const isKits = (name: string): boolean => files.get(name.replaceAll(path.sep, '/'))
+    ?.equals(fs.readFileSync(path.join(folder, name))) === true;
+  if (listFilesDeep(folder).every(isKits)) removeNow(folder);
+  else process.stdout.write(`${setAside(folder)}\n`);
 }
 
 /** Returns undefined if the files are not there, or if they were changed. */
@@ -85,21 +96,23 @@ export function removeUnnamedFiles(journal: string): boolean {
   const handIns = new HandIns();
   handIns.read(journal);
   const named = new Set(handIns.all.map(({digest}) => checksumOf(digest)));
-  const unnamed = listChecksums(keptFolder).filter(checksum => !named.has(checksum));
-  for (const checksum of unnamed) removeNow(path.join(keptFolder, checksum));
-  return unnamed.length > 0;
+  return removeUnnamed(keptFolder, named);
 }
 
 /** Removes the files inside results without a course that none of their journals names. */
 export function tidyKeptWithin(resultsFolder: string): void {
   const keptFolder = keptFolderWithin(resultsFolder);
   removeDrafts(keptFolder);
-  const present = listChecksums(keptFolder);
-  if (present.length === 0) return;
-  const named = readNamedChecksums(journalsIn(resultsFolder));
-  for (const checksum of present) {
-    if (!named.has(checksum)) removeNow(path.join(keptFolder, checksum));
-  }
+  if (listMatching(keptFolder, KEPT_OR_EDITED).length === 0) return;
+  removeUnnamed(keptFolder, readNamedChecksums(journalsIn(resultsFolder)));
+}
+
+/** An edited copy goes too, because it has a forgotten student's code. */
+function removeUnnamed(keptFolder: string, named: ReadonlySet<string>): boolean {
+  const unnamed = listMatching(keptFolder, KEPT_OR_EDITED)
+    .filter(name => !named.has(name.split('-')[0]!));
+  for (const name of unnamed) removeNow(path.join(keptFolder, name));
+  return unnamed.length > 0;
 }
 
 /** The checksums in any line, also in those of undone acts and of unfinished runs. */

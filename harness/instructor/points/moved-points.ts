@@ -9,10 +9,8 @@
  */
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {stringify} from 'csv-stringify/sync';
-import path from 'node:path';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
-import {removeNow} from '../../system/remove-folder.js';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
@@ -22,8 +20,7 @@ import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import {labInputsKey, ownFilesKey} from '../journal/lab-inputs';
 import {pairGrades, reasonsForChange} from './point-changes';
-import {writeWhole} from '../reports/report-writer';
-import {MOVED_POINTS} from '../reports/reports';
+import {MOVED_POINTS, ownReports} from '../reports/report-files';
 import {inTime, runsWithMembers} from '../journal/telling-runs';
 
 /** Points of one lab of one submission. */
@@ -110,9 +107,9 @@ function formerGrades(
 
 /** A list of an earlier run would be out of date. @throws CannotWrite */
 export function writeMovedPoints(outFolder: string, moved: readonly MovedPoints[]): void {
-  const file = path.join(outFolder, MOVED_POINTS);
-  if (moved.length === 0) return removeNow(file);
-  writeWhole(file, stringify([
+  const own = ownReports(outFolder);
+  if (moved.length === 0) return own.remove(MOVED_POINTS);
+  own.write(MOVED_POINTS, stringify([
     ['submission', 'lab', 'points before', 'points now', 'tests'],
     ...moved.map(({submission, lab, before, now, because}) =>
       [plainCell(submission), lab, before, now, because.join('; ')]),

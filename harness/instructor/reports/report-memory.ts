@@ -5,19 +5,18 @@
  * Read next: reports.ts; ./formats/upload.ts.
  */
 import crypto from 'node:crypto';
-import path from 'node:path';
 import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
 import type {GivenMarks} from './formats/report-maker';
-
-export const MEMORY_FILE = 'memory.bin';
+import type {OwnFiles} from './own-files';
+import {MEMORY_FILE} from './report-files';
 
 export class ReportMemory implements GivenMarks {
   private readonly marks: Set<string>;
   private readonly file: string;
   private readonly savedCount: number;
 
-  constructor(outFolder: string) {
-    this.file = path.join(outFolder, MEMORY_FILE);
+  constructor(private readonly own: OwnFiles) {
+    this.file = own.placeOf(MEMORY_FILE);
     this.marks = new Set(JSON.parse(String(readCacheFile(this.file) ?? '[]')) as string[]);
     this.savedCount = this.marks.size;
   }
@@ -32,7 +31,7 @@ export class ReportMemory implements GivenMarks {
 
   save(): void {
     if (this.marks.size === this.savedCount) return;
-    writeCacheFile(this.file, JSON.stringify([...this.marks]));
+    this.own.writeBy(MEMORY_FILE, () => writeCacheFile(this.file, JSON.stringify([...this.marks])));
   }
 }
 

@@ -10,8 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
 import {areUploadsHeld} from './held-uploads';
-
-export const STAMP_FILE = '.reported.json';
+import {STAMP_FILE} from './report-files';
 
 export function stampText(grades: ClassGrades): string {
   const handIns = [...grades.people.owners.keys()]

@@ -12,7 +12,7 @@ import {pageUnderWay} from './html/html-report';
 import {classGradesIn} from '../points/class-grades';
 import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {CannotWrite, journalFile} from '../journal/journal';
-import {writeWhole} from './report-writer';
+import {ownReports} from './report-files';
 import {REPORT_PAGE} from './reports';
 
 const RENEWED_MS = 10_000;
@@ -63,7 +63,7 @@ export class RunningPage implements RunWatcher {
       hasPage: (file: string): boolean => fs.existsSync(path.join(pages, `${file}.html`)),
     };
     try {
-      writeWhole(path.join(outFolder, REPORT_PAGE), pageUnderWay(grades, {policy, kit, progress}));
+      ownReports(outFolder).write(REPORT_PAGE, pageUnderWay(grades, {policy, kit, progress}));
     } catch (error) {
       // Whatever is wrong with the folder, the journal or the report will say it.
       if (!(error instanceof CannotWrite)) throw error;

@@ -11,7 +11,7 @@ import type {ClassGrades} from '../points/class-grades';
 import type {AskedUploads, Matter} from './formats/report-maker';
 import {locateReports} from './held-uploads';
 import {listLatestLabs} from './lab-downloads';
-import {writeIfChanged} from './report-writer';
+import {writeIfChanged} from './whole-files';
 
 /** Git ignores its ending. */
 export const NOTE_FILE = '.answers.json';

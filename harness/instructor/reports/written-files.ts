@@ -12,8 +12,9 @@ import {crc32} from 'node:zlib';
 import {locateReports} from './held-uploads';
 import type {Locate} from './held-uploads';
 import {stampFile} from './input-digests';
+import {nameDigest} from './own-files';
 
-export const WRITTEN_FILE = '.written.json';
+const WRITTEN_FILE = '.written.json';
 
 /** A whole file, or one of the parts with which a joined file begins. */
 export interface WrittenPart {
@@ -108,9 +109,4 @@ function hasParts(content: Buffer, parts: readonly WrittenPart[]): boolean {
 
 function checksumOfList(files: StoredList['files']): string {
   return crypto.hash('sha256', JSON.stringify(files));
-}
-
-/** The list must not name a student who is forgotten later. */
-function nameDigest(name: string): string {
-  return crypto.hash('sha256', name, 'base64url').slice(0, 16);
 }

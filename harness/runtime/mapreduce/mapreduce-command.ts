@@ -18,6 +18,7 @@ import {Interrupts} from '../../cli/interrupts';
 import {leave} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {hearTypedLines} from '../../cli/typed-input';
+import {refuseInputAsOutput} from '../../system/others-files';
 import {progress} from '../../system/progress';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -95,9 +96,7 @@ function expectWritable(out: string, files: readonly string[]): void {
     throw new WrongUse(`--out ${out} is a folder: name a file`);
   }
   if (!fs.existsSync(folder)) throw new WrongUse(`--out ${out}: there is no folder ${folder}`);
-  if (files.some(file => path.resolve(file) === path.resolve(out))) {
-    throw new WrongUse(`--out ${out} is one of the files to read`);
-  }
+  refuseInputAsOutput('--out', out, files);
 }
 
 function write(lines: readonly string[], out: string | undefined): void {

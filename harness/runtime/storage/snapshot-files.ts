@@ -24,6 +24,8 @@ import {jsonLines, snapshotPieces, readSnapshotText} from './snapshot-text';
 const NAMED = /"(?:snapshotFile|changesFile)":"(snapshot-\d+-\d+-[0-9a-f]{8})"/g;
 /** Any mention: records may hold JSON within a text, and clients may write what they like. */
 const MENTIONED = /(snapshot-\d+-\d+-[0-9a-f]{8})/g;
+/** A whole file has its size and checksum in its name. */
+const OWN_FILE = /^snapshot-\d+(-\d+-[0-9a-f]{8}(\.new)?|(-changes)?\.new)$/;
 const UNFINISHED = '.new';
 const COPY_BYTES = 256 * 1024;
 /** Changes that come while so many bytes are written may stay in the log. */
@@ -152,7 +154,7 @@ export class SnapshotFiles {
   }
 
   private present(): string[] {
-    return fs.readdirSync(this.folder).filter(name => name.startsWith('snapshot'));
+    return fs.readdirSync(this.folder).filter(name => OWN_FILE.test(name));
   }
 
   private read(name: string): Json {

@@ -9,6 +9,7 @@ import {listReleases} from '../../../harness/instructor/handout/releases';
 import {beginAt, writeCopy, writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {printedBy} from '../course-folder/trial-course';
 import {makeScratchFolder} from '../submission/scratch-folder';
 import {skipBecause} from '../skip';
 import {filesOfRelease} from './tiny-release';
@@ -174,6 +175,15 @@ describe('the instructor\'s changes to a students\' copy', () => {
     expect(listReleases(copy)).to.eql(expected);
     fs.writeFileSync(`${copy}.zip`, 'damaged');
     expect(listReleases(copy)).to.eql([]);
+  });
+
+  it('include a zip of her own, under the name of the release\'s', async () => {
+    release(1);
+    release(2);
+    expect(fs.readdirSync(top).join()).to.not.include('edited');
+    fs.writeFileSync(`${copy}.zip`, 'a backup of my work');
+    expect(await printedBy(() => release(3))).to.include('so it was moved to');
+    expect(read('copy-edited-1.zip', top)).to.equal('a backup of my work');
   });
 
   it('are read with a real file as git\'s settings, since Windows refuses a null device', () => {

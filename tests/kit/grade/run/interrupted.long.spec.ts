@@ -89,7 +89,7 @@ describe('a run that is interrupted', function suite() {
     expect(said).to.match(/^Stopped\. What is done \(1\) is kept in .*: the same command/m);
     await expectGone(workers);
     expect(fs.readdirSync(path.join(folder, 'out')).sort())
-      .to.deep.equal(['hand-ins', 'journal.jsonl', 'report', 'verdicts']);
+      .to.deep.equal(['.kit-files', 'hand-ins', 'journal.jsonl', 'report', 'verdicts']);
     expect(fs.readdirSync(path.join(folder, 'out/report'))).to.deep.equal(['index.html']);
   });
 });

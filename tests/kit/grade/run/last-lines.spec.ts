@@ -5,6 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {sayWhatIsNext} from '../../../../harness/instructor/commands/grade-report';
 import {setUpReporting} from '../../../../harness/instructor/commands/grade-reporting';
+import {ownReports} from '../../../../harness/instructor/reports/report-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {printedBy} from '../../course-folder/trial-course';
 import {madeGrade, madeRun} from './made-grades';
@@ -23,13 +24,13 @@ describe('the last lines of grade', () => {
 
   it('name totals.csv, unless there is a gradebook to upload', async () => {
     expect(await lastLines()).to.match(/^The grades are in .*totals\.csv\nOpen /m);
-    fs.writeFileSync(path.join(out, 'canvas.csv'), '');
+    ownReports(out).write('canvas.csv', '');
     expect(await lastLines())
       .to.match(/^The gradebook to upload is .*canvas\.csv\nOpen /m);
   });
 
   it('count the doubts instead of advising an upload', async () => {
-    fs.writeFileSync(path.join(out, 'canvas.csv'), '');
+    ownReports(out).write('canvas.csv', '');
     const graded = {run: madeRun(['kim']), grades: [madeGrade('kim')]};
     const doubts = [{text: 'A line matches nobody', remedy: 'Correct it'}];
     expect(await printedBy(() => sayWhatIsNext(graded, setUpReporting({out}), {doubts})))

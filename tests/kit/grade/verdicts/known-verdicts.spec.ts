@@ -131,11 +131,11 @@ describe('verdicts', () => {
 
   it('of other kits can be removed', async () => {
     await found();
-    await found({rooms: 'another kit'});
+    await found({rooms: '0123456789abcdef'});
     forgetOtherKits(folder, 'rooms');
     await found();
     expect(ran).to.have.length(2);
-    await found({rooms: 'another kit'});
+    await found({rooms: '0123456789abcdef'});
     expect(ran).to.have.length(3);
   });
 
