@@ -34,6 +34,7 @@ import {
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
 import {findCommonMatters} from './result-matters';
+import {findRulesMatters} from './rules-matters';
 import {findIgnoredSectionColumns} from './section-matters';
 import {findTeamMatters, findTeamSlips} from './team-matters';
 import {unreleasedChanges} from './unreleased';
@@ -42,6 +43,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
   const findings = new Findings(course.resultsFolder);
   return [
     ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
+    ...findRulesMatters(grades),
     ...asHarmless(findReleaseMatters(course)), ...findCommonMatters(findings, grades),
     ...findOutdatedMatters(course, grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),

@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import os from 'node:os';
+import path from 'node:path';
 import readline from 'node:readline/promises';
 import {EXIT} from '../../cli/exit-codes';
 import {leave, print} from '../../cli/leave';
@@ -175,8 +176,9 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   reportTakeOver(openCourse({course: folder}), old, from!);
 }
 
-function reportTakeOver(course: CourseFolder, {grades}: OldResults, from: string): void {
-  const journal = new CourseJournal(course, {acceptsNewOwners: true});
+function reportTakeOver(course: CourseFolder, {grades, journals}: OldResults, from: string): void {
+  const takenOver = path.dirname(journals[0]!);
+  const journal = new CourseJournal(course, {acceptsNewOwners: true, takenOver});
   const change = new CourseChange(course, {before: pointsByStudent(grades), journal});
   change.finish(change.record(), `Took over ${from}.`);
 }

@@ -30,6 +30,7 @@ const USUAL_PORT_COUNT = 10_000;
 interface Beginning {
   readonly before: readonly StudentPoints[];
   readonly forgets: readonly string[];
+  readonly takesUpRules: boolean;
 }
 
 export async function courseOpenCommand(
@@ -50,7 +51,10 @@ export async function courseOpenCommand(
   const beginning = {
     before: pointsByStudent(live.read().journal.recordedGrades()),
     forgets: listForgets(live.read().grades),
+    takesUpRules: live.read().journal.findRulesChange() !== undefined,
   };
+  // The follower replaces the reports, which alone show what today's rules change.
+  if (beginning.takesUpRules) live.read().journal.record();
   const follower = new ResultsFollower(live, line => print(escapeControls(line)));
   await servedUntilStopped(server, `Lab ${lab} is ready for marking.\n`, options.port,
     {usualPort: choosePort(folder, lab)});
@@ -78,7 +82,8 @@ function finishReports(live: LiveCourse, beginning: Beginning): void {
   try {
     const {course, journal, grades} = live.read();
     const before = withoutForgotten(beginning, grades);
-    const change = new CourseChange(course, {before, journal});
+    const {takesUpRules} = beginning;
+    const change = new CourseChange(course, {before, journal, takesUpRules});
     const summary = 'The reports show every saved mark.';
     // Writing them without need would remove Moodle's worksheet, which needs a fresh export.
     const isBehind = journal.hasUnrecordedEdits() ||

@@ -19,6 +19,9 @@ import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes'
 import {counted} from '../../world/text-layout';
 import {notesOnUnfinished} from './course-matters';
 import type {CourseChange} from './course-reports';
+import {locateReports} from '../reports/held-uploads';
+import {STAMP_FILE} from '../reports/report-stamp';
+import {COMPARED_REPORT} from '../reports/reported-totals';
 import {movesSince} from './moved-elsewhere';
 
 export const COURSE_UNCHANGED = 'This was a dry run: the course is as it was.';
@@ -34,6 +37,11 @@ export function copyForPreview(course: CourseFolder, scratch: string): CourseFol
     fs.mkdirSync(path.dirname(copy), {recursive: true});
     fs.copyFileSync(file, copy);
   }
+  // The reports show what today's rules change.
+  for (const name of [COMPARED_REPORT, STAMP_FILE]) {
+    const file = locateReports(original)(name);
+    if (fs.existsSync(file)) fs.copyFileSync(file, path.join(resultsFolder, name));
+  }
   copyKeptFiles(keptFolderBeside(original), keptFolderBeside(resultsFolder));
   return {...course, resultsFolder};
 }
@@ -46,7 +54,9 @@ interface Preview {
 }
 
 export function tellPreview(change: CourseChange, {grades, untried, summary}: Preview): void {
+  const aboutRules = change.notesOnRules(grades);
   const lines = [
+    ...aboutRules,
     ...movesSince(change.before, grades).lines,
     ...pastedCodeLines(grades.grades),
     ...notesOnUnfinished(grades),
@@ -62,7 +72,9 @@ export function tellPreview(change: CourseChange, {grades, untried, summary}: Pr
     ...grades.waiting,
     ...grades.grades.filter(({slips}) => slips.length > 0),
   ].map(({submission}) => submission));
-  change.say(`${summary} ${forecast(moved.length, unknown.size)} ${COURSE_UNCHANGED}`);
+  const nobody = aboutRules.length === 0 ? 'Nobody\'s' : 'Nobody else\'s';
+  const outlook = forecast(moved.length, unknown.size) || `${nobody} points would move.`;
+  change.say(`${summary} ${outlook} ${COURSE_UNCHANGED}`);
 }
 
 function forecast(movedCount: number, unknownCount: number): string {
@@ -73,5 +85,5 @@ function forecast(movedCount: number, unknownCount: number): string {
   if (unknownCount > 0) {
     sentences.push(`Not tried, so the effect is unknown: ${counted(unknownCount, 'submission')}.`);
   }
-  return sentences.join(' ') || 'Nobody\'s points would move.';
+  return sentences.join(' ');
 }

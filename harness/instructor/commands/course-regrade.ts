@@ -91,8 +91,7 @@ export function regradeCourse(
     const run = {...orders, planner};
     const toRun = labsToRun(choose(before), labs);
     if (toRun.length > 0) await checkRegrade({...run, labs: toRun}, request, change);
-    const graded = await change.recordBefore(() =>
-      gradeOutdated(choose(change.journal.recordedGrades()!), {change, run, grade}));
+    const graded = await gradeOutdated(choose(change.record()), {change, run, grade});
     const grades = change.record();
     const outdated = findOutdated(grades, isDryRun ? {...run, labs: allLabs()} : run);
     const left = choose(grades).filter(({handIn, lab, isKept}) =>

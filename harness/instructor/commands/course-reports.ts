@@ -13,9 +13,9 @@ import {CourseJournal} from '../course-folder/course-journal';
 import {findMarkingMatters} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
-import {RULES_VERSION, worthOf} from '../points/policy';
+import {worthOf} from '../points/policy';
 import type {AskedUploads, Matter, ReportedCourse} from '../reports/formats/report-maker';
-import {asHarmless, asRepeated, IN_TEXT} from '../reports/matters';
+import {asHarmless, asRepeated, describeMatter, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
@@ -35,6 +35,7 @@ import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
+import {findRulesMatters} from './rules-matters';
 import {adviseInCourse} from './upload-advice';
 import {findUploadFiles} from './upload-files';
 
@@ -175,6 +176,8 @@ interface ChangeOptions {
   readonly journal?: CourseJournal;
   /** The default is what the course's journal says. */
   readonly before?: readonly StudentPoints[];
+  /** True if the command has recorded a change of the kit's rules already. */
+  readonly takesUpRules?: boolean;
 }
 
 /** One command's change to a course: it remembers the points before, and reports at the end. */
@@ -182,12 +185,14 @@ export class CourseChange {
   readonly reporting: Reporting;
   readonly journal: CourseJournal;
   readonly before: readonly StudentPoints[];
+  private readonly takesUpRules: boolean;
 
   /** @throws WrongUse */
   constructor(private readonly course: CourseFolder, options: ChangeOptions = {}) {
-    const {reporting, journal, before} = options;
+    const {reporting, journal, before, takesUpRules = false} = options;
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
     this.journal = journal ?? new CourseJournal(course);
+    this.takesUpRules = this.journal.findRulesChange() !== undefined || takesUpRules;
     this.journal.refuseNewOwners();
     this.before = before ?? pointsByStudent(this.journal.recordedGrades());
   }
@@ -205,25 +210,9 @@ export class CourseChange {
     for (const line of movesSince(this.before, grades).lines) this.say(line);
   }
 
-  /**
-   * Records today's files, and then does work that may be stopped or fail. If it does, this prints
-   * the points that new rules have moved, because no later command would know of them.
-   */
-  async recordBefore<Result>(work: () => Promise<Result>): Promise<Result> {
-    this.journal.record();
-    const [first] = this.before;
-    if (!first || first.source.run.policy.rulesVersion === RULES_VERSION) return work();
-    const grades = this.journal.recordedGrades()!;
-    const tell = (): void => this.tellMovesOfEdits(grades);
-    process.once('exit', tell);
-    try {
-      return await work();
-    } catch (error) {
-      tell();
-      throw error;
-    } finally {
-      process.off('exit', tell);
-    }
+  /** Returns the item about the kit's rules, if this command is the first to go by them. */
+  notesOnRules(grades: ClassGrades): readonly string[] {
+    return this.takesUpRules ? findRulesMatters(grades).map(describeMatter) : [];
   }
 
   /** Records today's files and the act, and returns the grades that count now. */
@@ -242,8 +231,11 @@ export class CourseChange {
 
   tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
     const {outFolder, outShown} = this.reporting;
-    const {lines, verdict} = movesSince(this.before, grades, options);
-    for (const note of this.journal.takeNotes()) this.say(note);
+    const aboutRules = this.notesOnRules(grades);
+    // Both sides have today's rules, so the verdict can speak only of other moves.
+    const scope = options?.scope ?? (aboutRules.length === 0 ? undefined : () => false);
+    const {lines, verdict} = movesSince(this.before, grades, {...options, scope});
+    for (const note of [...this.journal.takeNotes(), ...aboutRules]) this.say(note);
     const matters = findAllMatters(this.course, grades);
     for (const {text} of matters.filter(({isRepeated}) => isRepeated)) this.say(text);
     const others = 'Graded by other tests than the rest (run: course regrade)';

@@ -16,7 +16,6 @@ import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
-import {explainNewRules} from '../points/rule-changes';
 import {describeMatter, NO_OBSTACLE} from '../reports/matters';
 import {areReportsBehind} from '../reports/report-stamp';
 import {historyIn} from '../journal/undo';
@@ -118,10 +117,8 @@ function describeEdits(
   const ownerChanges = journal.findOwnerChanges();
   if (ownerChanges.length > 0) return describeTeamEdit(course, ownerChanges, edits);
   if (edits.length === 0) return [];
-  const isNewKit = explainNewRules(recorded, grades).length > 0;
-  const cause = isNewKit ? 'this version of the kit' : 'your edits';
   return [
-    `The reports are older than ${cause}. Write them again with: course report`,
+    'The reports are older than your edits. Write them again with: course report',
     ...edits.map(line => `  ${line}`),
   ];
 }

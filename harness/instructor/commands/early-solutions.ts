@@ -82,8 +82,8 @@ function whyNotDue(
 
 /** Lists each row's extensions from `course extend` and from Moodle's worksheets. */
 function listRecordedExtensions(course: CourseFolder, lab: number): readonly DueFor[] {
-  const {acts, people} = currentGrades(course);
-  const personal = new PersonalActs(acts, people);
+  const {acts, people, reach} = currentGrades(course);
+  const personal = new PersonalActs(acts, people, reach);
   return people.rows.map(row => ({
     entries: personal.extensionsFor(row.people, lab, row),
     sectionsFor: () => row.people.flatMap(listOwnSections),

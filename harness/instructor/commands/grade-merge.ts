@@ -13,6 +13,7 @@ import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
 import {findGradedRules, isDefaultPolicy} from '../journal/graded-rules';
+import {hasGradingBeforeSchema8} from '../journal/former-rules';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
 import type {JournalLine, RunLine} from '../journal/journal';
 import {copyKeptFiles, keptFolderWithin, readNamedChecksums} from '../journal/kept-files';
@@ -33,6 +34,7 @@ import {findOpenDoubts, report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
+import {notesOnRules} from './rules-matters';
 import {leave, print} from '../../cli/leave';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import {copyFindings} from '../reports/findings';
@@ -71,9 +73,10 @@ async function mergeAndLeave(
     const first = merge(sources, {...asked, outFolder});
     const decided = asked ?? policyWithRulesOf(outFolder, first.run);
     const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
-    const from = decided ?? edited ?? renewedPolicy(first.run, outFolder);
+    const from = decided ?? edited ?? renewedPolicy(first.run);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
+    for (const note of notesOnFolders(sources, first)) print(tidy(note, reporting.look));
     keep(file, sources, {from, lines});
     const {notes, missingShards} = first;
     const isWhole = lines.length === 0 && from === asked &&
@@ -116,6 +119,14 @@ function policyWithRulesOf(outFolder: string, run: RunLine): PolicyFrom | undefi
   }
   throw new WrongUse('the new results have a safety cap or step points that the earlier ones ' +
     'lack, and their policy\'s file is not here: name it with --policy');
+}
+
+/** Each folder has its own reports. Its journal is read again only if it may be old. */
+function notesOnFolders(sources: readonly string[], {handIns}: Merged): readonly string[] {
+  const hasFormerRules = handIns.runs.some(({formerRules}) => formerRules !== undefined);
+  if (!hasFormerRules && !hasGradingBeforeSchema8(handIns.all)) return [];
+  const folders = [...new Set(sources.map(source => path.dirname(source)))];
+  return [...new Set(folders.flatMap(folder => notesOnRules(folder, classGradesInFolder(folder))))];
 }
 
 /** Writes all that was merged, and the policy, into one journal. */

@@ -12,7 +12,7 @@ import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy, readRules} from '../points/policy-file';
 import {policyInFolder} from '../journal/graded-rules';
-import {editedPolicy, lastPolicyIn, withTodaysRules} from '../journal/last-policy';
+import {editedPolicy, lastPolicyIn} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {courseSpecFiles} from '../../scenario/course-tests';
 import {withDefaultRules} from '../../scenario/default-rules';
@@ -127,7 +127,7 @@ export function policyHere(file: string | undefined, outFolder: string): PolicyH
   const last = lastPolicyIn(outFolder);
   if (last === undefined) return {policy: policyAsked(undefined, outFolder), notes: []};
   const notes = ['Policy: as in the last run; --policy names another'];
-  const here = policyEditedSince(last, outFolder) ?? {...withTodaysRules(last, outFolder), notes};
+  const here = policyEditedSince(last, outFolder) ?? {...last, notes};
   return {...here, policy: policyInFolder(here.policy, outFolder)};
 }
 

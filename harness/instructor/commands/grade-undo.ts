@@ -31,6 +31,7 @@ import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
+import {notesOnRules} from './rules-matters';
 import type {Scope} from './moved-elsewhere';
 import {isAtTerminal, isConfirmed} from './run-checks';
 import {adviseOnFailure, recordOnce} from './unfinished-acts';
@@ -166,7 +167,10 @@ function plainResults(options: ReportingOptions): Results {
   const journal = journalIn(folder);
   const reporting = setUpReporting(options);
   const grades = (): ClassGrades | undefined => classGradesInFolder(folder);
-  let before = pointsByStudent(grades());
+  const first = grades();
+  let before = pointsByStudent(first);
+  const aboutRules = notesOnRules(folder, first);
+  for (const note of aboutRules) print(tidy(note, reporting.look));
   return {
     folder, journal, grades,
     async forgetElsewhere(student) {
@@ -174,7 +178,7 @@ function plainResults(options: ReportingOptions): Results {
       before = pointsByStudent(after);
       return policyNaming(student, after?.run.policyFile);
     },
-    finish(summary, scope) {
+    finish(summary, scope = aboutRules.length === 0 ? undefined : () => false) {
       const after = grades();
       if (after === undefined) clearReports(reporting.outFolder);
       else report(after, reporting);

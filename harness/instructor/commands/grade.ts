@@ -14,6 +14,7 @@ import type {GradedClass} from '../grader/grade-class';
 import {makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
+import type {StudentPoints} from '../points/point-changes';
 import {labsWorthPoints} from '../journal/run-line';
 import type {ClassGrades} from '../points/class-grades';
 import {RunningPage, watchedBy} from '../reports/running-page';
@@ -31,6 +32,7 @@ import type {Reporting} from './grade-reporting';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
+import {notesOnRules} from './rules-matters';
 import {doubtsAboutOwnTests, warn} from './run-checks';
 import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
 import {definedFields} from '../../host/json';
@@ -66,14 +68,13 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   if (isTour) print(...tourIntroduction(submissions.length, folderShown));
   else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
+  const before = shard === undefined ? readEarlierPoints(setup) : [];
   if (options.dryRun === true) {
     await tellDryRun(setup);
     await leave(0);
   }
   const aboutTests = await doubtsAboutOwnTests(setup.run);
   warn(aboutTests);
-  const before = shard !== undefined ? []
-    : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
   const graded = await runGrading(setup, isTour ? TOUR_PROGRESS : undefined);
   const classGrades = keepDownloadFindings(
     setup,
@@ -95,9 +96,14 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   await leave(code);
 }
 
-function tellMoves(
-  before: ReturnType<typeof pointsByStudent>, classGrades: GradedClass, setup: Setup,
-): void {
+/** Also prints what today's rules change in them. */
+function readEarlierPoints({outFolder, isSample, look}: Setup): readonly StudentPoints[] {
+  const grades = classGradesInFolder(outFolder, {withSamples: isSample});
+  if (!isSample) print(...notesOnRules(outFolder, grades).map(note => tidy(note, look)));
+  return pointsByStudent(grades);
+}
+
+function tellMoves(before: readonly StudentPoints[], classGrades: GradedClass, setup: Setup): void {
   const names = gradedNames(setup);
   const {lines, verdict} =
     movesSince(before, classGrades, {scope: gradedScope(labsWorthPoints(setup.run), names)});

@@ -113,7 +113,7 @@ function findRepeatedSettings(policyFile: string | undefined): readonly Matter[]
 }
 
 function findOverruledEntries({reach}: ClassGrades): readonly Matter[] {
-  const items = reach?.listOverruled().map(shown => ({shown})) ?? [];
+  const items = reach.listOverruled().map(shown => ({shown}));
   return listingMatter('In the policy\'s students, another entry for the same student or group ' +
     'overrules these (join them)', items,
   ['entry of the policy is overruled', 'entries of the policy are overruled'], IN_TEXT);

@@ -10,7 +10,7 @@ import {HandIns} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
-import {explainNewRules, explainStepPoints} from '../points/rule-changes';
+import {explainStepPoints} from '../points/step-moves';
 import {counted} from '../../world/text-layout';
 
 /** Says whether a command named this student's points in this cell. */
@@ -62,8 +62,7 @@ export function movesSince(
     (some.length === 0 ? [] : [title, ...some.map(changeInWords)]);
   return {
     lines: [
-      ...before.length === 0 ? [] : classChanges(pairs), ...explainNewRules(before, after),
-      ...explainStepPoints(pairs),
+      ...before.length === 0 ? [] : classChanges(pairs), ...explainStepPoints(pairs),
       ...listed('Changed:', shown),
       ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
     ],

@@ -33,7 +33,7 @@ export function findPartnerMatters(grades: ClassGrades): readonly Matter[] {
 
 function findUnnamed({reach, rowOf}: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
   const listItems = (isOfChangedTeam: boolean): readonly MatterItem[] =>
-    (reach?.listUnnamed() ?? [])
+    reach.listUnnamed()
       .filter(({grant}) => grant.isOfChangedTeam === isOfChangedTeam)
       .flatMap(({grant, unnamed}) => unnamed.flatMap(person => {
         const grade = byPerson.get(person);

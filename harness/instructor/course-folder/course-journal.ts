@@ -17,6 +17,7 @@ import {RUBRIC} from '../points/entries';
 import type {Grade} from '../points/grade';
 import type {Row} from '../people/people';
 import {ForgottenFilter} from '../people/forgotten-filter';
+import type {RulesChange} from '../journal/former-rules';
 import {HandIns} from '../journal/hand-ins';
 import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {PeopleLine, RunLine} from '../journal/journal';
@@ -27,6 +28,7 @@ import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
+import {findRulesChange, recordedRulesChange} from './rules-change';
 import {conflictedCopies, notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
 import {findOwnerChanges, mayChangeTeams, refuseOwnerChanges} from './team-edits';
 import type {OwnerChange} from './team-edits';
@@ -43,6 +45,8 @@ interface JournalState {
 interface JournalOptions {
   /** If true, an edit of the teams may give graded work to other students. */
   readonly acceptsNewOwners?: boolean;
+  /** A new course takes over the results in this folder, so the earlier reports are there. */
+  readonly takenOver?: string;
 }
 
 const CHANGING_OTHER_LINES: readonly ActLine['type'][] = ['undo', 'forget', 'readmit'];
@@ -55,6 +59,8 @@ export class CourseJournal {
   /** With this stamp, the journal has no lines of forgotten students. */
   private reunitedStamp: string | undefined;
   private isLocked = false;
+  /** It is found once, so that it has nothing that the command itself has moved. */
+  private unrecorded: {readonly rulesChange: RulesChange | undefined} | undefined;
 
   constructor(
     private readonly course: CourseFolder, private readonly options: JournalOptions = {},
@@ -69,10 +75,22 @@ export class CourseJournal {
 
   /** The grades by today's files. Nothing is written. @throws WrongUse */
   currentGrades(): ClassGrades {
-    const edits = changedFiles(this.course, this.read());
+    const edits = this.listEdits();
     if (edits.length === 0) return this.recordedGrades()!;
     this.refuseNewOwners();
     return this.gradesAfter(edits);
+  }
+
+  /** Returns the change of the kit's rules that `record` would add to the journal. */
+  findRulesChange(): RulesChange | undefined {
+    if (this.unrecorded !== undefined) return this.unrecorded.rulesChange;
+    const {takenOver} = this.options;
+    const grades = this.recordedGrades();
+    const found = grades && findRulesChange(takenOver ?? this.course.resultsFolder, grades);
+    const inherited =
+      takenOver === undefined ? undefined : recordedRulesChange(this.read().handIns.runs);
+    this.unrecorded = {rulesChange: found ?? inherited};
+    return this.unrecorded.rulesChange;
   }
 
   /** The graded work that today's teams give to other students. @throws WrongUse */
@@ -81,7 +99,7 @@ export class CourseJournal {
     const lists = classListsIn(state.handIns.runs);
     const {members} = withoutForgotten(this.course, state).classList();
     if (!mayChangeTeams(lists, members)) return [];
-    return findOwnerChanges(this.gradesAfter(changedFiles(this.course, state)).people, lists);
+    return findOwnerChanges(this.gradesAfter(this.listEdits()).people, lists);
   }
 
   /** @throws WrongUse */
@@ -91,7 +109,7 @@ export class CourseJournal {
 
   /** True if `record` would add an edit of the course's files to the journal. */
   hasUnrecordedEdits(): boolean {
-    return changedFiles(this.course, this.read()).length > 0;
+    return this.listEdits().length > 0;
   }
 
   /**
@@ -103,7 +121,7 @@ export class CourseJournal {
     this.whileLocked(() => {
       this.notes.push(...setUpGit(this.course.resultsFolder), ...this.reunite());
       const state = this.read();
-      const edits = changedFiles(this.course, state);
+      const edits = this.listEdits();
       if (changesClassList(edits, state)) this.gradesAfter(edits);
       const ownerChanges = this.findOwnerChanges();
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
@@ -117,6 +135,7 @@ export class CourseJournal {
       } finally {
         journal.close();
       }
+      this.unrecorded = {rulesChange: undefined};
       if (act !== undefined && lines.length === 1) this.noteAct(state, act);
     });
   }
@@ -159,6 +178,10 @@ export class CourseJournal {
       if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
     });
     return lists.length > 0 && !isRecorded(withoutForgotten(this.course, this.read()), lists);
+  }
+
+  private listEdits(): readonly RunLine[] {
+    return changedFiles(this.course, this.read(), this.findRulesChange());
   }
 
   /** @throws WrongUse if the new class list leaves in doubt who is who. */
@@ -261,22 +284,24 @@ function changesClassList(edits: readonly RunLine[], {handIns}: JournalState): b
 }
 
 /** The line also records the time, so it is due again when somebody has missed a date. */
-function changedFiles(files: CourseFolder, state: JournalState): readonly RunLine[] {
+function changedFiles(
+  files: CourseFolder, state: JournalState, rulesChange: RulesChange | undefined,
+): readonly RunLine[] {
   const course = withoutForgotten(files, state);
   const {runs} = state.handIns;
   const policy = policyLine({policy: course.policy, policyFile: course.file});
   const isCurrent = isRecorded(course, runs) && hasSamePolicy(policy, policyThatStands(runs));
   const isNewlyDue = ({grades, listNewlyDue}: ClassGrades): boolean =>
     grades.some(grade => listNewlyDue(grade, Date.now()).length > 0);
-  if (isCurrent && !isNewlyDue(state.grades()!)) return [];
+  if (isCurrent && rulesChange === undefined && !isNewlyDue(state.grades()!)) return [];
   const {members} = course.classList();
   const newest = inTime(runs).at(-1);
   // The line must be the newest, even if another machine's clock was ahead.
   const ms =
     Math.max(Date.now(), ...runs.map(run => Date.parse(run.policyAt ?? run.at ?? '') || 0));
-  return [{
+  return [state.filter.filterMoves({
     kind: 'run', schema: 4, at: new Date(ms).toISOString(), isClassList: true,
     kit: newest?.kit ?? kitBuild(), kitDigest: newest?.kitDigest ?? '', ...policy,
-    runDigest: runDigestOf(course.policy), labs: [], members,
-  }];
+    runDigest: runDigestOf(course.policy), labs: [], members, ...rulesChange && {rulesChange},
+  })];
 }

@@ -12,7 +12,7 @@ import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {findByWholeName, findInClassLists, indexClassList} from '../people/class-lookup';
 import type {Member} from '../journal/journal';
-import type {Named} from '../points/student-rules';
+import type {Named} from '../points/named-entries';
 import {findGroupNames} from '../reports/formats/group-names';
 
 export interface ExamStudents {

@@ -72,7 +72,7 @@ export function pushedHandIn(
   push: Push, {labs, typeErrors}: SubmissionFound, lab: number,
 ): LabHandIn | undefined {
   const found = labs.find(graded => graded.lab === lab);
-  const dated = {files: push.labFiles[lab]!.digest, writtenAt: undefined, hasOwnResult: true};
+  const dated = {files: push.labFiles[lab]!.digest, writtenAt: undefined};
   return found && {found, submittedAt: pushTime(push, lab), dated, typeErrors};
 }
 

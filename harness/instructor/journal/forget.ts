@@ -22,6 +22,7 @@ import {withoutTellingNotes} from './doubts';
 import type {DoubtLine} from './doubts';
 import {findStudent} from '../people/find-student';
 import {actWithout, ForgottenStudent} from '../people/forgotten-student';
+import {withoutMovesOf} from './former-rules';
 import {HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {lockResults} from './journal';
@@ -140,10 +141,16 @@ class Rewrite {
       else {
         const others = line.members.flatMap(member => this.member(member, line));
         const members = withoutTellingTeams(others, name => isTellingName(name, this.student));
-        yield line.kind === 'people' ? {...line, members}
-          : {...line, members, ...withPolicyEdit(line, one => this.student.withoutEntries(one))};
+        yield line.kind === 'people' ? {...line, members} : this.run({...line, members});
       }
     }
+  }
+
+  private run(line: RunLine): RunLine {
+    const {student, people} = this;
+    const kept = withoutMovesOf(line, who =>
+      people.find(who).includes(student.person) || student.isMentionedIn(who.submission));
+    return {...kept, ...withPolicyEdit(line, policy => student.withoutEntries(policy))};
   }
 
   /** A partner's upload does not tell the student, so it need not name its owners from now on. */

@@ -1,9 +1,9 @@
 /**
- * Lists a lab's versions by the rules before schema 8, so that stored totals stay as they are.
+ * Lists a lab's versions in gradings before schema 8, which kept no result for each hand-in.
  *
  * All hand-ins with the same files of the lab were one version, with the time of the first and the
  * result of the last.
- * Read next: versions.ts, which has today's rules.
+ * Read next: versions.ts, which reads later gradings.
  */
 import {cameAgain, cameIn, firstWrittenAt} from './arrivals';
 import {byFirstArrival} from './hand-in-order';

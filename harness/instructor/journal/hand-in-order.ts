@@ -11,7 +11,7 @@ import type {HandIn} from './hand-ins';
 import type {HandedIn} from '../points/late-days';
 
 /**
- * Sorts the hand-ins of one lab. Before schema 8, files that come twice in a row count once.
+ * Sorts the hand-ins of one lab.
  *
  * In a course the better one wins a tie. Plain `grade` takes the one that it saw last, because
  * there an instructor replaces a student's files and keeps the roster.
@@ -23,9 +23,7 @@ export function inOrderOfTime(
   const byPoints = (a: HandedIn, b: HandedIn): number =>
     a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files);
   const tiesSettled = isCourse ? handIns.toSorted(byPoints) : handIns;
-  const sorted = tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
-  if (sorted.some(({dated}) => dated!.hasOwnResult)) return sorted;
-  return sorted.filter(({dated}, n) => dated!.files !== sorted[n - 1]?.dated!.files);
+  return tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
 }
 
 export function handedInMs({submittedAt, dated}: HandInTime): number {

@@ -30,8 +30,6 @@ export interface HandInTime {
     readonly files: string;
     /** ISO 8601: the time of the newest of them. */
     readonly writtenAt: string | undefined;
-    /** True since schema 8: hand-ins with the same files of a lab may differ in their results. */
-    readonly hasOwnResult?: boolean;
   };
 }
 
@@ -74,7 +72,7 @@ export function withMoment<Time extends HandInTime>(
 
 /** A platform may mark a hand-in late by the class's date, before the student's own has come. */
 export function cameBeforeOwnDate(
-  {gradedAt}: HandInTime, ownDate?: OwnDueDate, rules: DueRules = {},
+  {gradedAt}: HandInTime, ownDate: OwnDueDate | undefined, rules: DueRules,
 ): boolean {
   if (gradedAt === undefined || ownDate?.because !== 'tutor group') return false;
   return Date.parse(gradedAt) <= lastMomentMs(ownDate.dueAt, rules);

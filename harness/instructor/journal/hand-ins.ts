@@ -309,8 +309,8 @@ function writtenAt(line: JournalLine): string {
 function lineKey(line: JournalLine): string {
   const {kind, at} = line;
   if (kind === 'run') {
-    const {labs, shard, kitDigest, policy, policyDigest, members} = line;
-    return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, policy.rulesVersion,
+    const {labs, shard, kitDigest, policyDigest, formerRules, members} = line;
+    return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, formerRules,
       members.map(({name, teams}) => [name, teams])]);
   }
   if (kind === 'act') return line.id;

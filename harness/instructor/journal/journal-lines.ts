@@ -2,7 +2,8 @@
  * Reads journals line by line, whatever their size, and single lines by their place.
  *
  * Promises: no more than a line is in memory at a time; what cannot be read is told by its number,
- * and the rest is read; lines of schema 1 and packed lines come in the form of journal.ts.
+ * and the rest is read; lines of schema 1 and packed lines come in the form of journal.ts,
+ * and every policy has today's rules.
  * Read next: hand-ins.ts, which keeps what matters of them.
  */
 import crypto from 'node:crypto';
@@ -10,9 +11,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {ACT_START} from './acts';
 import type {ActLine} from './acts';
-import {RULES_VERSION} from '../points/policy';
+import {
+  RULES_VERSION, storedRulesVersion, withPersonalLines, withTodaysRules,
+} from './former-rules';
 import {SCHEMA_MOST} from './journal';
-import type {JournalLine} from './journal';
+import type {JournalLine, RunLine} from './journal';
 import {isPacked, unpackLine} from './packed-lines';
 import type {PackedLine} from './packed-lines';
 import {unfenced} from './rules-fence';
@@ -50,6 +53,7 @@ export function readLines(
 ): ReadJournal {
   const damaged: number[] = [];
   const lists = testListsIn(file);
+  const listsByFile = new Map<string, ReadonlySet<string>>();
   let [end, number] = [0, 0];
   for (const text of wholeLinesIn(file)) {
     const place = {file, start: end, bytes: text.length};
@@ -61,7 +65,9 @@ export function readLines(
     if (line === undefined) damaged.push(number);
     else {
       refuseNewer(line, file);
-      visit(withWholePath(line, file), line === stored ? place : {...place, lists}, text);
+      const whole = line.kind === 'run'
+        ? withPersonalLines(withWholePath(line, file), listsByFile) : line;
+      visit(whole, line === stored ? place : {...place, lists}, text);
     }
   }
   return {wholeBytes: end, damaged};
@@ -73,7 +79,7 @@ function refuseNewer(line: JournalLine, file: string): void {
       `one reads ${known}): use that version here`);
   };
   if ((line.schema ?? 0) > SCHEMA_MOST) refuse(`schema ${line.schema}`, SCHEMA_MOST);
-  const {rulesVersion = 1} = (line.kind === 'run' ? line.policy : undefined) ?? {};
+  const rulesVersion = line.kind === 'run' ? storedRulesVersion(line) : RULES_VERSION;
   if (rulesVersion > RULES_VERSION) refuse(`version ${rulesVersion} of the rules`, RULES_VERSION);
 }
 
@@ -97,8 +103,8 @@ export function lineHash(text: Buffer): string {
   return crypto.hash('sha256', String(text).trimEnd(), 'base64url').slice(0, 11);
 }
 
-function withWholePath(line: JournalLine, file: string): JournalLine {
-  return line.kind !== 'run' || line.policyFile === undefined
+function withWholePath(line: RunLine, file: string): RunLine {
+  return line.policyFile === undefined
     ? line : {...line, policyFile: path.resolve(path.dirname(file), line.policyFile)};
 }
 
@@ -171,6 +177,7 @@ function parseStored(text: string): JournalLine | PackedLine | undefined {
   try {
     const line = unfenced(JSON.parse(text) as JournalLine | GradeLine);
     if (line.kind === 'grade') return foundLineFrom(line);
+    if (line.kind === 'run' && line.policy !== undefined) return withTodaysRules(line);
     const isKnown = ['run', 'found', 'seen', 'people', 'act', 'doubt'].includes(line.kind);
     // A newer kit may have kinds of its own, and they have a schema.
     return isKnown || (line as {schema?: number}).schema! > SCHEMA_MOST ? line : undefined;

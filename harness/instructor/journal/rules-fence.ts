@@ -6,8 +6,8 @@
  * schema still says how it is read.
  * Read next: journal-lines.ts.
  */
-import {hasRules3} from '../points/policy';
 import type {Policy} from '../points/policy';
+import {withStoredRules} from './former-rules';
 
 const RULES_3_SCHEMA = 10;
 const STEP_POINTS_SCHEMA = 11;
@@ -16,14 +16,16 @@ interface StoredLine {
   readonly kind: string;
   readonly schema?: number;
   readonly fencedSchema?: number;
-  readonly policy?: Pick<Policy, 'rulesVersion' | 'stepPoints'>;
+  readonly policy?: Policy;
+  readonly formerRules?: number;
 }
 
 export function fenced(line: StoredLine): object {
-  const {kind, schema, policy = {}} = line;
-  if (kind !== 'run') return line;
-  if (policy.stepPoints?.length) return {...line, schema: STEP_POINTS_SCHEMA, fencedSchema: schema};
-  return hasRules3(policy) ? {...line, schema: RULES_3_SCHEMA, fencedSchema: schema} : line;
+  const {kind, schema, policy, formerRules} = line;
+  if (kind !== 'run' || policy === undefined) return line;
+  const run = withStoredRules({...line, policy});
+  if (policy.stepPoints?.length) return {...run, schema: STEP_POINTS_SCHEMA, fencedSchema: schema};
+  return formerRules === undefined ? {...run, schema: RULES_3_SCHEMA, fencedSchema: schema} : run;
 }
 
 export function unfenced<Line extends StoredLine>(stored: Line): Line {

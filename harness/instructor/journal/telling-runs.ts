@@ -1,13 +1,14 @@
 /**
- * The class as the runs in a journal tell it: its members, who is excused, and the policy.
+ * The class as the runs in a journal tell it: its members and the policy.
  *
  * Read next: points/class-grades.ts, which makes grades of it.
  */
+import {definedFields} from '../../host/json';
 import type {Member, PeopleLine, RunLine} from './journal';
 
 /** The fields of a run's line about its policy. */
 export type PolicyLine =
-  Pick<RunLine, 'policy' | 'policyDigest' | 'policyFile' | 'policyAt'>;
+  Pick<RunLine, 'policy' | 'policyDigest' | 'policyFile' | 'policyAt' | 'formerRules'>;
 
 /** The newest last; lines without a time as they were read. */
 export function inTime<Line extends RunLine | PeopleLine>(lines: readonly Line[]): readonly Line[] {
@@ -72,38 +73,11 @@ export function policyThatStands(runs: readonly RunLine[]): PolicyLine | undefin
   });
   const newest = inTime(given).at(-1) ?? inTime(runs).at(-1);
   if (newest === undefined) return undefined;
-  const {policy, policyDigest, policyFile, policyAt} = newest;
-  return {
-    policy, policyDigest, ...policyFile === undefined ? {} : {policyFile},
-    ...policyAt === undefined ? {} : {policyAt},
-  };
+  const {policy, policyDigest, policyFile, policyAt, formerRules} = newest;
+  return {policy, policyDigest, ...definedFields({policyFile, policyAt, formerRules})};
 }
 
 /** True if two lines have the same settings, and the same version of the kit's rules. */
 export function hasSamePolicy(one: PolicyLine, other: PolicyLine | undefined): boolean {
-  return one.policyDigest === other?.policyDigest &&
-    one.policy.rulesVersion === other.policy.rulesVersion;
-}
-
-/** Excused labs by the name of the submission, from the newest roster that speaks of them. */
-export function excusedIn(
-  lines: readonly (RunLine | PeopleLine)[],
-): ReadonlyMap<string, readonly number[]> {
-  return new Map(lines.flatMap(({members}) => members).flatMap(({name, excused}) =>
-    (excused === undefined ? [] : [[name, excused] as const])));
-}
-
-/**
- * Excused labs by the newest name of each student. A roster may have a line for each download of
- * theirs, and what any of them says counts.
- */
-export function excusedByStudent(
-  lines: readonly (RunLine | PeopleLine)[], all: readonly {readonly names: readonly string[]}[],
-): ReadonlyMap<string, readonly number[]> {
-  const newestFirst = inTime(lines).toReversed().map(line => excusedIn([line]));
-  return new Map(all.flatMap(({names}) => {
-    const saying = newestFirst.find(labs => names.some(name => labs.has(name)));
-    const labs = names.flatMap(name => saying?.get(name) ?? []);
-    return saying === undefined ? [] : [[names[0] ?? '', [...new Set(labs)]] as const];
-  }));
+  return one.policyDigest === other?.policyDigest && one.formerRules === other.formerRules;
 }

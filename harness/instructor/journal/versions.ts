@@ -100,7 +100,7 @@ function datedVersions(
   if (twins.some(twin => isEarlier(twin.inputsWrittenAt, submitted.inputsWrittenAt))) {
     writtenAt = submitted.inputsWrittenAt;
   }
-  const dated = {files, writtenAt, hasOwnResult: true};
+  const dated = {files, writtenAt};
   const times = [first, ...cameAgain(lab, lines, first)];
   return times.map(time => ({...submitted.result!, ...time, dated}));
 }

@@ -56,7 +56,7 @@ export function notesOnUndo(grades: ClassGrades | undefined, undo: ActLine): rea
   const undone = undoneIds(history);
   const actsBefore = new Map(history.filter(act => !isCancelled(act, undone))
     .map(act => [act.id, act]));
-  const before = new StaffEntries([...actsBefore.values()], grades.people, grades.run.policy);
+  const before = new StaffEntries([...actsBefore.values()], grades.people);
   const standing = new Set(grades.acts.map(({id}) => id));
   return before.subjects.flatMap(subject => before.all(subject)).flatMap(old => {
     const now = grades.entries.at(old) ?? grades.entries.find(old.subject, old.id);

@@ -17,7 +17,8 @@ import type {SoughtStudent} from './forgotten-student';
 import {studentBy} from './identity-keys';
 import {withoutTellingNotes} from '../journal/doubts';
 import type {DoubtLine} from '../journal/doubts';
-import type {JournalLine, Member} from '../journal/journal';
+import {withoutMovesOf} from '../journal/former-rules';
+import type {JournalLine, Member, RunLine} from '../journal/journal';
 import {lineHash, readActLines, readLines} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
 import {nameList} from './name-list';
@@ -112,7 +113,7 @@ export class ForgottenFilter {
     if (line.kind === 'people') return {...line, members: this.filterMembers(line.members)};
     if (line.kind === 'run') {
       const policy = withPolicyEdit(line, whole => this.filterPolicy(whole));
-      return {...line, ...policy, members: this.filterMembers(line.members)};
+      return {...this.filterMoves(line), ...policy, members: this.filterMembers(line.members)};
     }
     const [kept] = this.filterList<Named>([{...line.stated, name: line.submission}]);
     if (kept === undefined) return undefined;
@@ -120,6 +121,11 @@ export class ForgottenFilter {
     const students = studentsOf(kept);
     if (name === line.submission && kept.students === line.stated.students) return line;
     return {...line, submission: name, stated: students.length === 0 ? rest : {...rest, students}};
+  }
+
+  filterMoves(line: RunLine): RunLine {
+    return withoutMovesOf(line, who => this.students.some(student =>
+      student.is(who.student ?? {}, who.submission) || student.isMentionedIn(who.submission)));
   }
 
   filterDoubt(line: DoubtLine): DoubtLine {

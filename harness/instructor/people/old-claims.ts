@@ -7,6 +7,7 @@
  */
 import type {Student} from '../points/grade';
 import type {PlatformName} from '../grader/intake/submission';
+import {groupKey} from '../reports/formats/group-names';
 import {isForOneAssignment, platformNameIn} from './identity-keys';
 import type {Mention, Owners} from './sightings';
 
@@ -23,10 +24,10 @@ export class OldClaims {
   private readonly byTeam = new Map<string, Mention>();
 
   /** @param claims the one that counts most comes last. */
-  constructor(claims: readonly Mention[], private readonly teamKey: (name: string) => string) {
+  constructor(claims: readonly Mention[]) {
     for (const claim of claims) {
       this.byName.set(claim.submission, claim);
-      const team = teamKey(claim.platformName?.name ?? '');
+      const team = groupKey(claim.platformName?.name ?? '');
       if (claim.students.length > 1 && team !== '') this.byTeam.set(team, claim);
     }
   }
@@ -37,7 +38,7 @@ export class OldClaims {
     const newest = this.byName.get(submission);
     const isUnique = platformName !== undefined && isForOneAssignment(platformName);
     return (students.length > 0 && !isUnique ? mention : newest) ??
-      this.byTeam.get(this.teamKey(platformName?.name ?? ''));
+      this.byTeam.get(groupKey(platformName?.name ?? ''));
   }
 }
 

@@ -12,13 +12,12 @@ import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
-import {hasRules3} from '../points/policy';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {areSamePeople, DeclaredTeams} from './declared-teams';
 import type {TeamPart} from './declared-teams';
-import {certainKeysOf, fullNameKey, joiningKey} from './identity-keys';
+import {certainKeysOf} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {Register} from './register';
 import type {Person} from './register';
@@ -83,10 +82,8 @@ export class People {
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.runs = handIns.runs;
-    const {policy = {}} = telling.at(-1) ?? {};
-    this.sightings = new Sightings(handIns, policy);
-    const keyOfName = hasRules3(policy) ? joiningKey : fullNameKey;
-    this.register = new Register(this.sightings.lists, this.sightings.ids, keyOfName);
+    this.sightings = new Sightings(handIns);
+    this.register = new Register(this.sightings.lists, this.sightings.ids);
     const classLists = classListsIn(handIns.runs)
       .map(run => run.members.flatMap(member => this.behind(member, run)));
     this.listed = new Set(classLists.at(-1));
@@ -99,7 +96,7 @@ export class People {
     this.seeAll(telling, handIns);
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
       const named = act.entries.flatMap(({who}) => this.find(who));
-      const owners = hasRules3(policy) ? this.findWithdrawnOwners(act, named) : [];
+      const owners = this.findWithdrawnOwners(act, named);
       for (const person of new Set([...named, ...owners])) this.withdraw(person, act);
     }
     const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));

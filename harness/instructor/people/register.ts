@@ -52,14 +52,8 @@ export class Register {
   /** These students were only graded before schema 9, when two logins made two people. */
   private readonly singleLoginKeys: ReadonlySet<string>;
 
-  /**
-   * @param lists the newest first: where two contradict each other, the newer one counts.
-   * @param keyOfName is `fullNameKey` under a policy that an older kit has stored.
-   */
-  constructor(
-    lists: readonly SightingList[], private readonly ids = new IdHistory([]),
-    private readonly keyOfName = joiningKey,
-  ) {
+  /** @param lists the newest first: where two contradict each other, the newer one counts. */
+  constructor(lists: readonly SightingList[], private readonly ids = new IdHistory([])) {
     this.singleLoginKeys = this.findSingleLoginKeys(lists);
     this.sharedAddresses = new Set(lists.flatMap(({sightings}) =>
       sharedAddressKeys(sightings.flatMap(sighting => this.studentsIn(sighting)))));
@@ -158,7 +152,7 @@ export class Register {
   private joinByNames(): void {
     const byName = new Map<string, Set<Person>>();
     for (const person of new Set(this.byKey.values())) {
-      for (const name of [...person.fullNames].map(this.keyOfName)) {
+      for (const name of [...person.fullNames].map(joiningKey)) {
         byName.set(name, (byName.get(name) ?? new Set()).add(person));
       }
     }

@@ -11,11 +11,8 @@ import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
-import {hasRules3} from '../points/policy';
-import type {Policy} from '../points/policy';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {PlatformName} from '../grader/intake/submission';
-import {groupKey} from '../reports/formats/group-names';
 import {plainKey} from '../reports/formats/name-keys';
 import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
@@ -23,7 +20,7 @@ import {
 import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {
-  accountKey, fullNameKey, isForOneAssignment, platformNameIn, studentBy,
+  accountKey, isForOneAssignment, platformNameIn, studentBy,
 } from './identity-keys';
 import type {Member, PeopleLine, RunLine, Stated} from '../journal/journal';
 import {listCopies} from './lists/member-lines';
@@ -103,17 +100,11 @@ export class Sightings {
   private readonly studentByCopy: ReadonlyMap<string, Student | undefined>;
   private readonly oldClaims: OldClaims;
   private readonly classLists: readonly StudentIndex<Student>[];
-  /** Kits before 0.9.0 gave a folder to nobody if its name had no space. */
-  private readonly listsOfWholeNames: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
-  constructor(
-    {runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>,
-    policy: Pick<Policy, 'rulesVersion'>,
-  ) {
+  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
     const classLists = classListsIn(runs);
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
-    this.listsOfWholeNames = hasRules3(policy) ? this.classLists : [];
     this.courseBeganAt = classLists[0]?.at;
     const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
     this.ids = new IdHistory([
@@ -132,8 +123,7 @@ export class Sightings {
       .sort(compareClaims);
     this.claimsByName = groupedBy(claims, ({submission}) => submission);
     this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
-    this.oldClaims =
-      new OldClaims(claims.filter(({isOld}) => isOld), hasRules3(policy) ? groupKey : fullNameKey);
+    this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.
@@ -192,7 +182,7 @@ export class Sightings {
       return this.ownersOf({...mention, submission: stem}, lab);
     }
     return findBySimilarId(this.classLists, mention.submission, this.submissionKeys) ??
-      findByWholeName(this.listsOfWholeNames, mention.submission) ?? {students: []};
+      findByWholeName(this.classLists, mention.submission) ?? {students: []};
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */

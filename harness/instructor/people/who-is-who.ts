@@ -29,7 +29,7 @@ import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {idleExtensions, isSameSection} from '../points/due-dates';
 import {PolicyNames} from '../points/policy-names';
 import {SubmissionEntries} from '../points/named-entries';
-import type {Named} from '../points/student-rules';
+import type {Named} from '../points/named-entries';
 import type {Lab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {listedSections} from './listed-sections';

@@ -67,7 +67,7 @@ function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
     ownDueDates({entries: [entry], sectionsFor}, policy, [lab])
       .filter(({because}) => because === 'extension')
       .map(({dueAt}) => ({...origin, dueAt}));
-  const personal = members.flatMap(person => {
+  return members.flatMap(person => {
     const alone = {name: '', names: [], people: [person], students: [], handIns: [], maybeAlso: []};
     const student = nameMember(person, place);
     const kept = acts.keptExtensions(person);
@@ -78,15 +78,10 @@ function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
       }
       return row.people.includes(person) ? grant(entry, {source: 'forgotten partner'}) : [];
     });
-    const ofPolicy = reach.extensionsFor([person], lab, alone)
+    const ofPolicy = reach.extensionsFor([person], lab)
       .flatMap(entry => grant(entry, {student, source: 'policy'}));
     return [...ofPolicy, ...ofActs];
   });
-  // A policy that an older kit has stored may name a submission instead of its students.
-  const ofGroup = reach.extensionsFor(members, lab, row)
-    .flatMap(entry => grant(entry, {source: 'policy'}))
-    .filter(({dueAt}) => personal.every(extension => extension.dueAt !== dueAt));
-  return [...personal, ...ofGroup];
 }
 
 /** A group has the excused days of the member who has the most. */

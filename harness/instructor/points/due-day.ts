@@ -3,14 +3,14 @@
  *
  * A date that is due at 23:59 lasts until midnight, and 00:00:00 is late. It may be 23:59 as it is
  * written, or in the course's time zone. Any other date ends at the moment that it states.
- * Promises: pure. A stored policy without `rulesVersion` ends such a date at 23:59:00.
+ * Promises: pure.
  * Read next: calendar.ts, which counts days and hours from there; due-dates.ts.
  */
 import {daysLater, minutesIn, momentWith, offsetMs} from './calendar';
 import type {Deadline} from './calendar';
 import type {Policy} from './policy';
 
-export type DueRules = Pick<Policy, 'rulesVersion' | 'timeZone'>;
+export type DueRules = Pick<Policy, 'timeZone'>;
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
@@ -19,8 +19,7 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 const knownEnds = new Map<string, string>();
 
 /** Both dates are ISO 8601, and have the same offset. */
-export function lastMoment(dueAt: string, {rulesVersion, timeZone}: DueRules): string {
-  if (rulesVersion === undefined) return dueAt;
+export function lastMoment(dueAt: string, {timeZone}: DueRules): string {
   const key = `${dueAt} ${timeZone}`;
   const end = knownEnds.get(key) ?? findEnd(dueAt, timeZone);
   knownEnds.set(key, end);

@@ -8,16 +8,14 @@
 import {EXTRAS} from './extras';
 import type {ExtraAnswers, ExtraKind} from './extras';
 import type {Student} from './grade';
-import {hasRules3} from './policy';
 import type {Policy, ExtraLine} from './policy';
-import {findFormerOwners, formerStudentSearch} from './former-line-owners';
 import {LineOwners} from './line-owners';
 import type {OwnedLine, Owner, Team} from './line-owners';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {listTeamNames, Resolver} from '../people/resolver';
 import type {TeamName} from '../people/resolver';
-import type {Named} from './student-rules';
+import type {Named} from './named-entries';
 
 export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
 
@@ -37,17 +35,15 @@ export class ExtraResults {
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(
-    policy: Pick<Policy, ExtraKind | 'rulesVersion'>, all: readonly Team[],
+    policy: Pick<Policy, ExtraKind>, all: readonly Team[],
     people?: Pick<People, 'owners' | 'teams'>,
   ) {
     for (const {kind} of EXTRAS) {
       const list = policy[kind];
       if (list?.lines === undefined || list.lines.length === 0) continue;
       const teams = people === undefined ? [] : listTeamNames(people);
-      const lineOwners =
-        new LineOwners(all, teams, hasRules3(policy) ? undefined : formerStudentSearch(all));
-      const owned = policy.rulesVersion === undefined
-        ? findFormerOwners(all, teams, list) : list.lines.map(line => lineOwners.find(line));
+      const lineOwners = new LineOwners(all, teams);
+      const owned = list.lines.map(line => lineOwners.find(line));
       for (const {line, owners} of owned) this.give(kind, line, owners);
       this.strangers[kind] = owned
         .filter(({owners}) => owners.length === 0)

@@ -58,7 +58,7 @@ export function gradeAlone(
       const time = stated === undefined
         ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
       const {digest: files = found.digest, writtenAt} = labFiles[lab.lab] ?? {};
-      const dated = {files, writtenAt, hasOwnResult: true};
+      const dated = {files, writtenAt};
       return handInsOf?.(lab) ?? [{found: lab, ...time, dated, typeErrors: found.typeErrors}];
     }),
   }, policy);

@@ -98,7 +98,6 @@ function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly Hande
  * The newest one stays, because it wins a tie.
  */
 function dropOutdone(candidates: readonly HandedIn[], policy: Policy): readonly HandedIn[] {
-  if (!candidates.some(({dated}) => dated?.hasOwnResult)) return candidates;
   const oldestFirst = candidates.filter(handIn => isHandInLate(handIn, policy)).reverse();
   const outdone = new Set<HandedIn>();
   const mostByPartnerDays = new Map<number | undefined, number>();
@@ -153,7 +152,7 @@ function bestOf(
     const options = lab.flatMap(handedIn => waysToPay(delays.get(handedIn), left, rule)
       .map(payment => ({handedIn, late: payment.late, left: payment.left})));
     const isOnlyLate = lab.every(handedIn => delays.get(handedIn) !== undefined);
-    if (isOnlyLate && lab.some(({dated}) => dated?.hasOwnResult)) {
+    if (isOnlyLate) {
       options.push({handedIn: lab[0]!, late: forfeit(delays.get(lab[0]!)!, rule), left});
     }
     for (const {handedIn, late, left: after} of options) {

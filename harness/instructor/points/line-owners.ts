@@ -14,7 +14,7 @@ import {Resolver} from '../people/resolver';
 import type {TeamName} from '../people/resolver';
 import type {Student} from './grade';
 import type {ExtraLine} from './policy';
-import type {Named} from './student-rules';
+import type {Named} from './named-entries';
 
 export type Team = Named & {readonly people?: readonly Person[]};
 export type Owner = Named | Student;
@@ -26,9 +26,6 @@ export interface OwnedLine {
   readonly twofoldName?: string;
 }
 
-/** Finds the one student whom a word means, in the whole class or among some owners. */
-export type StudentSearch = (word: string, among?: readonly Owner[]) => Student | undefined;
-
 /** The meaning of one cell of a line. */
 interface Reading {
   readonly name: string;
@@ -38,21 +35,12 @@ interface Reading {
 
 export class LineOwners {
   private readonly students: Resolver<Student>;
-  private readonly findStudent: StudentSearch;
   private readonly teams: Resolver<Owner>;
   private readonly submissions: Resolver<unknown>;
 
-  /**
-   * @param teams may be empty. The names of the rows are then those of submissions.
-   * @param formerSearch replaces the resolver's search for a student, for a stored policy.
-   */
-  constructor(
-    private readonly rows: readonly Team[], teams: readonly TeamName<Person>[],
-    formerSearch?: StudentSearch,
-  ) {
+  /** @param teams may be empty. The names of the rows are then those of submissions. */
+  constructor(private readonly rows: readonly Team[], teams: readonly TeamName<Person>[]) {
     this.students = resolverOf(rows);
-    this.findStudent = formerSearch ??
-      ((word, among) => findOne(among === undefined ? this.students : resolverOf(among), word));
     const rowByPerson = new Map(rows.flatMap(row => (row.people ?? []).map(who => [who, row])));
     // A declared team may have only some of the students who have handed in together so far.
     const ownersOf = (members: readonly Person[]): readonly Owner[] => members.flatMap(person => {
@@ -111,6 +99,13 @@ export class LineOwners {
     return {name, owners: isTwofold && prefersGroup ? group : [student], isTwofold};
   }
 
+  /** Finds the one student whom a word means, in the whole class or among some owners. */
+  private findStudent(word: string, among?: readonly Owner[]): Student | undefined {
+    const resolver = among === undefined ? this.students : resolverOf(among);
+    const {kind, people} = resolver.resolve({word, column: 'student'});
+    return kind === 'student' ? people[0] : undefined;
+  }
+
   /** Finds the student of a cell such as 'team1 / s17'. */
   private findMember(name: string): Student | undefined {
     const [, word] = / \/ (.+)$/.exec(name) ?? [];
@@ -140,15 +135,8 @@ function resolverOf(owners: readonly Owner[]): Resolver<Student> {
   return new Resolver(studentsIn(owners).map(student => [student, student]));
 }
 
-function findOne(resolver: Resolver<Student>, word: string): Student | undefined {
-  const {kind, people} = resolver.resolve({word, column: 'student'});
-  return kind === 'student' ? people[0] : undefined;
-}
-
 /** The first cell that names anybody counts. */
-export function chooseReading<Cell extends Pick<Reading, 'name' | 'owners'>>(
-  [first, ...others]: readonly Cell[],
-): Cell | undefined {
+function chooseReading([first, ...others]: readonly Reading[]): Reading | undefined {
   if (first === undefined) return undefined;
   // A spreadsheet may have turned the id into another student's. The rest of the line tells.
   const hasSimilarId = (owner: Owner): boolean => !first.owners.includes(owner) &&
@@ -156,7 +144,7 @@ export function chooseReading<Cell extends Pick<Reading, 'name' | 'owners'>>(
   return others.find(({owners}) => owners.every(hasSimilarId)) ?? first;
 }
 
-export function studentsIn(owners: readonly Owner[]): readonly Student[] {
+function studentsIn(owners: readonly Owner[]): readonly Student[] {
   return owners.flatMap(owner => ('students' in owner ? owner.students : owner));
 }
 

@@ -10,7 +10,13 @@ import type {Meaning} from '../people/resolver';
 import {plainKey} from '../reports/formats/name-keys';
 import type {Student} from './grade';
 import type {Policy, StudentPolicy} from './policy';
-import type {Named} from './student-rules';
+
+/** A student or a group who handed something in, as far as a policy can name them. */
+export interface Named {
+  /** Names of submissions, the newest first. */
+  readonly names: readonly string[];
+  readonly students: readonly Student[];
+}
 
 export interface NamedEntry<Item> extends Meaning<Item> {
   readonly name: string;

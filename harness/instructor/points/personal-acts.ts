@@ -13,7 +13,7 @@ import type {Person} from '../people/register';
 import type {WorksheetEntry} from '../journal/worksheets';
 import type {MoodleExtension} from './due-dates';
 import {findMoodleEntries} from './moodle-dates';
-import type {ReachedSettings} from './reach';
+import type {Reach} from './reach';
 
 export class PersonalActs {
   private readonly extensions = new Map<Person, readonly ExtendEntry[]>();
@@ -22,7 +22,7 @@ export class PersonalActs {
 
   constructor(
     private readonly acts: readonly ActLine[], private readonly people: People,
-    private readonly reach?: ReachedSettings,
+    private readonly reach: Reach,
   ) {
     for (const act of acts.toSorted((a, b) => Number(a.at > b.at) - Number(a.at < b.at))) {
       if (act.type === 'extend') this.extend(act, this.extensions);
@@ -56,7 +56,6 @@ export class PersonalActs {
   /** The excused days that the partners in this version have beyond the row's own. */
   partnerDaysFor(row: Row, {found, grading}: Version): number {
     const {people, reach} = this;
-    if (reach === undefined) return 0;
     const team = row.team ?? row;
     const groups = row.handIns
       .filter(({digest, asked}) => digest === grading.digest && asked.includes(found.lab))
@@ -66,18 +65,8 @@ export class PersonalActs {
       const names = row.handIns
         .filter(handIn => group.every(person => people.ownersOf(handIn).includes(person)))
         .map(({submission}) => submission).reverse();
-      const days = reach.excusedDaysOf(group, names) - reach.excusedDaysOf(team.people, team.names);
-      const {schema = 0} = grading;
-      return days > 0 && (schema >= 8 || this.hasSplitSinceSchema8(group)) ? days : 0;
+      return reach.excusedDaysOf(group, names) - reach.excusedDaysOf(team.people, team.names);
     }));
-  }
-
-  /** A group that split earlier lost its shared days, and keeps those totals until a regrade. */
-  private hasSplitSinceSchema8(group: readonly Person[]): boolean {
-    const apart = [...this.people.owners].filter(([, owners]) =>
-      group.some(person => owners.includes(person)) &&
-      group.some(person => !owners.includes(person)));
-    return apart.length > 0 && apart.every(([{schema = 0}]) => schema >= 8);
   }
 
   private extend(

@@ -3,13 +3,13 @@
  *
  * Promises: pure. A name stays if it fits somebody as it is, if it may be several students, or if
  * the same list has the other spelling too.
- * Read next: student-rules.ts and extra-results.ts, which then compare names as they are.
+ * Read next: named-entries.ts and extra-results.ts, which then compare names as they are.
  */
 import {SimilarIds} from '../people/lists/saved-ids';
 import {plainKey} from '../reports/formats/name-keys';
 import {EXTRAS} from './extras';
 import type {Policy} from './policy';
-import type {Named} from './student-rules';
+import type {Named} from './named-entries';
 
 /** A list of points names one member of a group as 'team1 / s17'. */
 const MEMBER_OF_GROUP = /^(.+) \/ (.+)$/;

@@ -10,9 +10,6 @@ import type {Languages} from '../../programs/languages';
 import type {ScoringRules} from '../../scenario/default-rules';
 import {gradesSnapshots, leftOutLabs} from './left-out-labs';
 
-/** A kit refuses a journal with a newer version of the rules. */
-export const RULES_VERSION = 3;
-
 /** What a failure tells a student: its whole text, its claim alone, or only that there is one. */
 export type Reveal = 'full' | 'claim' | 'nothing';
 
@@ -89,29 +86,20 @@ export interface ExtraPolicy {
   readonly file: string;
   /** Lines of that file; absent if it was not there. */
   readonly lines?: readonly ExtraLine[];
-  /**
-   * True if a group's line reaches members who have left it. Older journals lack this, so their
-   * totals stand until a command reads the list again and prints what has moved.
-   */
+  /** It decides nothing, but the digests of recorded policies include it. */
   readonly followsOwners?: true;
 }
 
 export interface ExtraLine {
   /** All that a line says of who it is: a submission, an id, an email, a name. */
   readonly names: readonly string[];
-  /** True if no name is from the column of submissions. Lines without `rulesVersion` lack it. */
+  /** True if no name is from the column of submissions. */
   readonly isPersonal?: true;
   readonly right: number;
   readonly questions: number;
 }
 
 export interface Policy extends ScoringRules {
-  /**
-   * The version of the kit's own rules: rule-changes.ts lists what each has changed. No file states
-   * this field, and the oldest journals lack it. A stored policy is settled by its own version, so
-   * its totals stand until a command records the policy again and prints what has moved.
-   */
-  readonly rulesVersion?: 2 | typeof RULES_VERSION;
   /** By number: '5'. */
   readonly labs: Readonly<Record<string, LabPolicy>>;
   /**
@@ -167,7 +155,6 @@ export interface ColumnPolicy {
 
 /** The cap and the step points depend on the folder, so `withDefaultRules` adds them. */
 export const DEFAULT_POLICY: Policy = {
-  rulesVersion: RULES_VERSION,
   labs: {},
   hiddenSeeds: {count: 2, secret: 'set a secret of your own'},
   hiddenShare: 0.2,
@@ -222,7 +209,7 @@ export function worthByDefault({points, elective}: Worth): number {
 export function hasOpenSeeds(policy: Policy, digest = digestOf(policy)): boolean {
   const {hiddenSeeds: {secret}} = DEFAULT_POLICY;
   const open = {...policy, hiddenSeeds: {...policy.hiddenSeeds, secret}};
-  return policy.hiddenSeeds.count > 0 && digestOf(open) === digest;
+  return policy.hiddenSeeds.count > 0 && hasDigest(open, digest);
 }
 
 /** A mark in such a column, such as a midterm, is personal and says nothing about a submission. */
@@ -230,20 +217,7 @@ export function isColumnOfNoLab({columns}: Policy, column: string | undefined): 
   return column !== undefined && columns?.[column]?.lab === undefined;
 }
 
-/** False for a policy that a kit before 0.9.0 has stored. */
-export function hasRules3({rulesVersion}: Pick<Policy, 'rulesVersion'>): boolean {
-  return (rulesVersion ?? 1) >= 3;
-}
-
-/**
- * Returns the policy as an older kit would have read it from the same files.
- *
- * @param version is absent for a kit before `rulesVersion`.
- */
-export function withFormerRules(
-  {rulesVersion: _version, ...policy}: Policy, version?: Policy['rulesVersion'],
-): Policy {
-  if (version !== undefined) return {...policy, rulesVersion: version};
+function withoutPersonalMarks(policy: Policy): Policy {
   const lists = (['quiz', 'hunt'] as const).flatMap(kind => {
     const lines = policy[kind]?.lines?.map(({isPersonal: _isPersonal, ...line}) => line);
     return lines === undefined ? [] : [[kind, {...policy[kind], lines}] as const];
@@ -251,9 +225,9 @@ export function withFormerRules(
   return {...policy, ...Object.fromEntries(lists)};
 }
 
-/** True if a digest stands for these settings, even if an older kit recorded their lists. */
+/** True if a digest stands for these settings, even if it was made without `isPersonal`. */
 export function hasDigest(policy: Policy, digest: string | undefined): boolean {
-  return digest === digestOf(policy) || digest === digestOf(withFormerRules(policy));
+  return digest === digestOf(policy) || digest === digestOf(withoutPersonalMarks(policy));
 }
 
 /** What may be written where students might read it. */
@@ -261,9 +235,9 @@ export function withoutSecret(policy: Policy): Policy {
   return {...policy, hiddenSeeds: {...policy.hiddenSeeds, secret: ''}};
 }
 
-/** Results name their policy by this. It leaves out `rulesVersion`, which belongs to the kit. */
-export function digestOf({rulesVersion: _version, ...settings}: Policy): string {
-  return digestOfParts(settings);
+/** Results name their policy by this. */
+export function digestOf(policy: Policy): string {
+  return digestOfParts(policy);
 }
 
 /**

@@ -10,7 +10,7 @@
  * | the policy's override, hold or excuse           | her and constant partners | widen          |
  *
  * Promises: pure. A student whom the last row reaches without naming her is in `listUnnamed`.
- * Read next: named-entries.ts; former-reach.ts, for the policies that older kits have stored.
+ * Read next: named-entries.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
@@ -27,16 +27,6 @@ import {groupKey} from '../reports/formats/group-names';
 import {hasEffect, resolveEntries} from './named-entries';
 import type {NamedEntry} from './named-entries';
 import type {Policy, StudentPolicy} from './policy';
-
-/** The settings of a policy and of the rosters, as they count for the students of a row. */
-export interface ReachedSettings {
-  /** Overrides, holds, excuses and excused days. */
-  settingsFor(row: Row): readonly StudentPolicy[];
-  /** Only the policies that older kits have stored need the row. */
-  extensionsFor(team: readonly Person[], lab: number, row: Row): readonly StudentPolicy[];
-  /** The most excused days that a group or any of its members has. */
-  excusedDaysOf(group: readonly Person[], names: readonly string[]): number;
-}
 
 interface Members {
   readonly named: readonly Person[];
@@ -64,7 +54,8 @@ export function teamIn(row: Row, lab: number, people: People): readonly Person[]
   return [...new Set([...row.people, ...members])];
 }
 
-export class Reach implements ReachedSettings {
+/** The settings of a policy and of the rosters, as they count for the students of a row. */
+export class Reach {
   private readonly entries: readonly NamedEntry<Person>[];
   private readonly grants: readonly Grant[];
   private readonly resolver: Resolver<Person>;
@@ -81,6 +72,7 @@ export class Reach implements ReachedSettings {
     this.grants = this.entries.flatMap(entry => this.grantsOf(entry));
   }
 
+  /** Lists overrides, holds, excuses and excused days. */
   settingsFor({people: [person]}: Row): readonly StudentPolicy[] {
     const granted = this.grantsFor(person!).map(({setting}) => setting);
     return [...granted, {excused: this.rosterExcuses.get(person!) ?? []}];
@@ -93,6 +85,7 @@ export class Reach implements ReachedSettings {
       .map(({settings}) => ({labs: {[lab]: settings.labs![lab]!}}));
   }
 
+  /** Returns the most excused days that a group or any of its members has. */
   excusedDaysOf(group: readonly Person[], names: readonly string[]): number {
     const keys = names.map(groupKey);
     const isOfGroup = ({kind, name, people}: NamedEntry<Person>): boolean => {

@@ -15,7 +15,7 @@ import {chargesTypeErrors} from './type-penalty';
 export function joinRepeatedHandIns(
   handIns: readonly HandedIn[], policy: Policy,
 ): readonly HandedIn[] {
-  if (!handIns.some(({dated}) => dated?.hasOwnResult)) return handIns;
+  if (handIns.every(({dated}) => dated === undefined)) return handIns;
   const late = handIns.filter(handIn => isHandInLate(handIn, policy));
   // A punctual download from Canvas may have files that are dated after a late one.
   const punctual = handIns.filter(handIn => !late.includes(handIn));

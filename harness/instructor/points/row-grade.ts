@@ -22,7 +22,7 @@ import type {People, Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './personal-acts';
 import {teamIn} from './reach';
-import type {ReachedSettings} from './reach';
+import type {Reach} from './reach';
 import {findRefusals} from './refusals';
 import {sectionsIn} from '../people/sections';
 import {settleWithAccounts} from './settle';
@@ -42,7 +42,7 @@ export interface ClassLab {
 export interface Class {
   readonly run: RunLine;
   readonly labs: readonly ClassLab[];
-  readonly reach: ReachedSettings;
+  readonly reach: Reach;
   readonly extras: ExtraResults;
   readonly acts: PersonalActs;
   readonly entries: StaffEntries;
@@ -173,7 +173,7 @@ function describedBy(handIns: readonly HandIn[]): Grading {
 export function dueFor(row: Row, {labs, reach, acts, people}: Class): DueFor {
   const extensions = labs.flatMap(({lab}) => {
     const team = teamIn(row, lab, people);
-    return [...reach.extensionsFor(team, lab, row), ...acts.extensionsFor(team, lab, row)];
+    return [...reach.extensionsFor(team, lab), ...acts.extensionsFor(team, lab, row)];
   });
   const sectionsFor = (lab: number): readonly string[] => {
     const hasHandIn = row.handIns.some(({asked}) => asked.includes(lab));

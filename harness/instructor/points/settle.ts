@@ -12,7 +12,6 @@ import type {ExtraGrades, ExtraKind} from './extras';
 import type {LabFound} from '../grader/found';
 import {pointsByHand, roundPoints, sumOf} from './grade';
 import type {Grade, LabGrade, OwnDueDate} from './grade';
-import {hasRules3} from './policy';
 import type {Policy, StudentPolicy} from './policy';
 import type {Adjustment} from '../journal/acts';
 import {ownDueDates, withDueDates} from './due-dates';
@@ -142,12 +141,11 @@ function chooseHandIns(
   labs: readonly (readonly HandedIn[])[], policy: Policy,
   {excusedDays, adjustments, typeErrors}: ChoiceTerms,
 ): ChargedChoice {
-  // Before version 3 of the rules, work that earned nothing could decide the penalty.
-  const isStrict = hasRules3(policy);
   const choose = (allowed: typeof labs, earning?: HandedIn): LateDays =>
-    countLateDays(allowed, policy, excusedDays, isStrict ? earning : undefined);
-  if (isStrict && labs.length === 0) return {choice: choose(labs), typeErrors, typePenalty: 0};
-  if (!chargesTypeErrors(policy) || !labs.flat().some(({dated}) => dated?.hasOwnResult)) {
+    countLateDays(allowed, policy, excusedDays, earning);
+  if (labs.length === 0) return {choice: choose(labs), typeErrors, typePenalty: 0};
+  // Without dates, only the order of the runs says whose errors are the newest.
+  if (!chargesTypeErrors(policy) || labs.flat().every(({dated}) => dated === undefined)) {
     return chargeTypeErrors(choose(labs), typeErrors, policy);
   }
   const pointsAfter = ({counted, late}: LateDays): number => {
@@ -158,12 +156,10 @@ function chooseHandIns(
   return chooseWithTypeErrors(labs, {policy, choose, pointsAfter});
 }
 
-/** Gradings before schema 8 are chosen without regard to adjustments. */
 function withAdjustment(
   handIns: readonly HandedIn[], adjustments: LabAdjustments,
 ): readonly HandedIn[] {
-  if (!handIns.some(({dated}) => dated?.hasOwnResult)) return handIns;
-  const ofLab = adjustments.filter(({lab}) => lab === handIns[0]!.grade.lab);
+  const ofLab = adjustments.filter(({lab}) => lab === handIns[0]?.grade.lab);
   return handIns.map(handIn => ({...handIn, adjustment: sumOf(ofLab, 'points')}));
 }
 

@@ -68,7 +68,7 @@ export class StaffComments {
       ...own.map(text => this.placeComment(text, {handIns, labs})),
       ...labs.flatMap(lab => answerMistakes(lab, this.onMistakes)),
     ];
-    // Under the first version of the rules, two items may read the same and both count.
+    // Two marks may read the same, and both count.
     const distinct = new Map(comments.map(comment =>
       [comment.points === undefined ? JSON.stringify(comment) : comment, comment]));
     return [...distinct.values()].sort((a, b) => a.lab - b.lab);

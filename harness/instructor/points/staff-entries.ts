@@ -17,7 +17,6 @@ import {addUp, buildEntries, compareActs, findSlot, listIds, listLineage, RUBRIC
 import type {Address, Entry, Subject, Version} from './entries';
 import {FormerMarks} from './former-marks';
 import type {FormerCell, FormerLine} from './former-marks';
-import type {Policy} from './policy';
 
 interface ChangeLine {
   readonly act: ActLine;
@@ -37,10 +36,7 @@ export class StaffEntries {
   private readonly entriesBySubject = new Map<Subject, readonly Entry[]>();
   private readonly twinsById = computedOnce(() => this.joinItems());
 
-  constructor(
-    acts: readonly ActLine[], private readonly people: Pick<People, 'find'>,
-    private readonly policy: Pick<Policy, 'rulesVersion'> = {},
-  ) {
+  constructor(acts: readonly ActLine[], private readonly people: Pick<People, 'find'>) {
     for (const act of acts.toSorted(compareActs)) {
       if (act.type === 'edit') {
         for (const entry of act.changes) this.addLine({act, entry});
@@ -150,7 +146,6 @@ export class StaffEntries {
 
   /** Removed items stay twins if one act has removed them, so that they come back together. */
   private joinItems(): ReadonlyMap<string, readonly Entry[]> {
-    if (this.policy.rulesVersion === undefined) return new Map();
     const groups = groupedBy(this.all(RUBRIC), ({lab, text, points, isRemoved, act}) =>
       JSON.stringify(isRemoved ? [act.id] : [lab, text, points]));
     return new Map([...groups.values()].flatMap(twins => twins.map(({id}) => [id, twins])));

@@ -90,9 +90,6 @@ describe('the files for upload of a course with groups', () => {
     const {grades, people} = currentGrades(trial.open());
     expect(grades.map(({total}) => total).filter(total => total > 0)).to.have.members([4, 6, 8]);
     expect(findStudent(people, 'team 2.1').who.submission).to.match(/^Team 2\.1_12_/);
-    // A stored policy keeps its totals until a command prints the moves.
-    const stored = currentGrades(trial.open()).byFormerRules(2);
-    expect(stored.grades.map(({total}) => total)).not.to.include(4);
   });
 
   it('answer both uploads of partners who share one grade', async () => {

@@ -1,6 +1,7 @@
 /** A student hands in late and alone, after sharing a partner's settings. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
 import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
@@ -72,14 +73,25 @@ describe('a late submission without the partner', () => {
     expect(matters()).to.not.include('excuse');
   });
 
-  it('keeps the total of an older grading, whether the group had split or not', async () => {
+  it('keeps the excused days in an older grading, whether the group had split or not', async () => {
     await handInTogether();
     ageJournal();
     await handInAlone();
     expect(adasTotal()).to.equal(9);
     ageJournal();
     const ada = classGradesIn(journal()).grades.find(({student}) => student?.id === 's100');
-    expect(ada?.total).to.equal(6);
+    expect(ada?.total).to.equal(9);
+  });
+
+  it('is named by an item if that differs from the reports of an older kit', async () => {
+    await handInTogether();
+    await handInAlone();
+    ageJournal();
+    const status = () => statusLines(course.open()).join('\n');
+    expect(status()).not.to.include('corrected rules');
+    const rows = 'submission,student id,total\ns100,s100,6\ns101,s101,9\n';
+    course.write('course/results/grades.csv', rows);
+    expect(status()).to.include('earlier reports: Ada Lovelace (s100) 6 -> 9. ');
   });
 
   it('keeps the date of the partner\'s tutor group', async () => {

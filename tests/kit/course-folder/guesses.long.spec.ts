@@ -18,7 +18,7 @@ import {withOwnNames} from '../../../harness/instructor/people/who-is-who';
 import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {findRepeatedNames} from '../../../harness/instructor/points/json-text';
-import {DEFAULT_POLICY, withFormerRules} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {useVariables} from '../variables';
 import {dueOn, handedInOn, printedBy, TrialCourse} from './trial-course';
 
@@ -338,7 +338,7 @@ describe('an input with two readings', () => {
       expect([gradeFor('s101').pointsMost, gradeFor('s102').pointsMost]).to.deep.equal([0, 10]);
     });
 
-    it('covers a new partner, except in the gradings of older kits', async () => {
+    it('covers a new partner, also in the gradings of older kits', async () => {
       trial.edit({students: {s100: {labs: {1: {extraDays: 3}, 2: {extraDays: 3}}}}});
       trial.handIn('first/s101', 8);
       await trial.grade(1, 'first', {at: handedInOn(1)});
@@ -348,12 +348,9 @@ describe('an input with two readings', () => {
 
       const older = new HandIns();
       older.read(trial.at('course/results/journal.jsonl'), {
-        filter: {filterLine: line => {
-          if (line.kind === 'run') return {...line, policy: withFormerRules(line.policy, 2)};
-          return line.kind === 'found' ? {...line, schema: 5} : line;
-        }},
+        filter: {filterLine: line => (line.kind === 'found' ? {...line, schema: 5} : line)},
       });
-      expect(gradeFor('s101', wholeClassGrades(older)).total).to.equal(14);
+      expect(gradeFor('s101', wholeClassGrades(older)).total).to.equal(16);
     });
 
     it('replaces one from a machine whose clock was ahead', async () => {

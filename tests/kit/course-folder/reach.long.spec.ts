@@ -7,7 +7,6 @@ import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import {explainNewRules} from '../../../harness/instructor/points/rule-changes';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const OVERRIDE = {override: {points: 3, why: 'oral exam'}};
@@ -156,13 +155,11 @@ describe('the reach of a setting', () => {
     expect(totals()).to.deep.equal([3, 5, 0]);
   });
 
-  it('names the extension as the cause if the new rules pass it to a partner', async () => {
+  it('passes an extension under a former team\'s name to a new partner', async () => {
     await grade(1, {otters: 6}, 'file,id\notters,s100\notters,s101\n');
     await grade(2, {'s100+s102': 6, s101: 4}, undefined, 1);
     course.edit({students: {otters: {labs: {2: {extraDays: 1}}}}});
-    const grades = currentGrades(course.open())!;
-    expect(explainNewRules(pointsByStudent(grades.byFormerRules(2)), grades).join())
-      .to.match(/an extension .* Cleo Ash/);
+    expect(totals()).to.deep.equal([12, 10, 6]);
   });
 
   describe('of an extension under a team\'s name', () => {

@@ -5,7 +5,7 @@ import {withMoment} from '../../../../harness/instructor/journal/hand-in-times';
 import {daysLate, hoursLate} from '../../../../harness/instructor/points/calendar';
 import {deadlineFor} from '../../../../harness/instructor/points/due-day';
 import {deadlineMs} from '../../../../harness/instructor/points/missed-labs';
-import {DEFAULT_POLICY, withFormerRules} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Extension, Policy} from '../../../../harness/instructor/points/policy';
 import {readMetadata, withDueDate}
   from '../../../../harness/instructor/reports/formats/gradescope/metadata';
@@ -78,10 +78,8 @@ describe('a due day', () => {
     expect(moments.map(at => hoursLate(at, deadline))).to.deep.equal([0, 1, 1, 2, 24, 25, 49, 50]);
   });
 
-  it('takes a push of its last minute, except under a stored policy of an older kit', () => {
-    const policies = [DEFAULT_POLICY, withFormerRules(DEFAULT_POLICY)];
-    expect(policies.map(policy => isBeforeDueDates('2026-10-23T23:59:30+02:00', [DUE], policy)))
-      .to.deep.equal([true, false]);
+  it('takes a push of its last minute', () => {
+    expect(isBeforeDueDates('2026-10-23T23:59:30+02:00', [DUE], DEFAULT_POLICY)).to.equal(true);
   });
 
   it('leaves work late that a platform has marked late', () => {

@@ -7,12 +7,11 @@ import {editedPolicy} from '../../../../harness/instructor/journal/last-policy';
 import {notesOnExtras, refuseLostPoints} from '../../../../harness/instructor/commands/extra-notes';
 import {EXTRAS} from '../../../../harness/instructor/points/extras';
 import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY, runDigestOf, withFormerRules}
-  from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
 import type {Policy, ExtraLine} from '../../../../harness/instructor/points/policy';
 import {readPolicy} from '../../../../harness/instructor/points/policy-file';
 import {ExtraResults} from '../../../../harness/instructor/points/extra-results';
-import type {Named} from '../../../../harness/instructor/points/student-rules';
+import type {Named} from '../../../../harness/instructor/points/named-entries';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, runBy, standingFrom, writtenJournal} from './made-grades';
@@ -74,13 +73,7 @@ describe('answers in an exam', () => {
     expect(results.conflicts.quiz?.join()).to.include('also names Ben Moog');
   });
 
-  it('count once for a group under a stored policy of an older kit: the best of them', () => {
-    const lines = [line('s2', 1), line('s3', 3), line('team', 2)];
-    const results = new ExtraResults(withFormerRules(policyWith(lines)), ALL);
-    expect(rightInTeam(results)).to.deep.equal([3, 3]);
-  });
-
-  it('go to a unique name without a space, except under the stored rules of 0.8.0', () => {
+  it('go to a unique name without a space', () => {
     const names = ['王小明', 'Sukarno', '李华', '李华', '张 伟'];
     const rows =
       names.map((name, n): Named => ({names: [`f${n}`], students: [{id: `s${n}`, name}]}));
@@ -89,7 +82,6 @@ describe('answers in an exam', () => {
     expect(rows.map(row => results.sharedBy(row).quiz?.right))
       .to.deep.equal([3, 3, undefined, undefined, 3]);
     expect(results.strangers.quiz).to.deep.equal(['李华']);
-    expect(new ExtraResults(withFormerRules(policy, 2), rows).strangers.quiz).to.have.length(4);
   });
 
   it('are those of a former group for each member who has a row now', () => {

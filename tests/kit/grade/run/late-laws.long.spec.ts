@@ -166,14 +166,14 @@ describe('the laws of lateness', () => {
     }), RUNS);
   });
 
-  it('forfeit a lab whose free day is worth more elsewhere, except in older gradings', () => {
+  it('forfeit a lab whose free day is worth more elsewhere, also in older gradings', () => {
     const works = [{day: 1, labs: [1, 4], versions: [0, 0, 0, 0]}];
     const rules = {late: {daysFree: 1, penaltyPerDay: 0.4}};
     // Lab 1 earns 3 points and lab 4 earns 9. A day costs 4.
     const {total, late} = gradeInOrder(works, rules);
     expect(total).to.equal(9);
     expect(daysInWords(late[0]!)).to.include('would not raise the total');
-    expect(gradeInOrder(works, rules, 5).total).to.equal(8);
+    expect(gradeInOrder(works, rules, 5).total).to.equal(9);
   });
 
   it('let a lab pay its penalty instead, if free days are spent best', () => {

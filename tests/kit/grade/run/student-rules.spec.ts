@@ -3,8 +3,7 @@ import {expect} from 'chai';
 import {SubmissionEntries} from '../../../../harness/instructor/points/named-entries';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
-import {StudentRules} from '../../../../harness/instructor/points/student-rules';
-import type {Named} from '../../../../harness/instructor/points/student-rules';
+import type {Named} from '../../../../harness/instructor/points/named-entries';
 
 const KIM: Named = {names: ['kim'], students: [{id: '17', email: 'kim@uni.example', name: '王小明'}]};
 const LEE: Named = {names: ['lee', '18'], students: [{id: '19', email: 'lee@uni.example'}]};
@@ -32,11 +31,6 @@ describe('a name in a policy\'s students', () => {
   it('is the student\'s where it is also another student\'s folder', () => {
     expect(daysOf(policyWith('18'), LEE)).to.deep.equal([]);
     expect(daysOf(policyWith('18'), ANN)).to.deep.equal([1]);
-  });
-
-  it('stays that folder\'s in a policy that an older kit has stored', () => {
-    const stored = new StudentRules(policyWith('18'), ALL);
-    expect([LEE, ANN].map(named => stored.entriesFor(named).length)).to.deep.equal([1, 0]);
   });
 
   it('may stand beside another name of the same student', () => {

@@ -1,0 +1,99 @@
+/**
+ * Tells staff what today's rules have changed in results that older rules had settled.
+ *
+ * Promises: a course has one item until somebody confirms it. It names every student whose total
+ * moved, or else every rule that changed. Results without a course print the same text.
+ * Read next: course-folder/rules-change.ts; journal/former-rules.ts.
+ */
+import {kitBuild, withoutBuild} from '../../parts/build';
+import {countOf} from '../../report/markup';
+import {recordedRulesChange} from '../course-folder/rules-change';
+import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
+import type {MovedTotal, RulesChange} from '../journal/former-rules';
+import {policyThatStands} from '../journal/telling-runs';
+import type {ClassGrades} from '../points/class-grades';
+import {HOW_TO_CONFIRM} from '../points/confirmations';
+import {studentLabel} from '../points/point-changes';
+import type {Matter} from '../reports/formats/report-maker';
+import {TOTALS_FILE} from '../reports/formats/totals-csv';
+import {offerConfirmation} from '../reports/matters';
+import {findMovedTotals} from '../reports/reported-totals';
+
+const RULES_BY_VERSION: ReadonlyMap<number, readonly string[]> = new Map([
+  [2, [
+    'a due day lasts until midnight',
+    'a line that names a student in the list of an exam or a hunt is for that student alone',
+    'equal items of a rubric count once',
+  ]],
+  [3, [
+    'a withdrawal holds for everybody who owns the submission now',
+    'an excuse stays with the student, or with the team that had the name in that lab',
+    'a folder\'s name needs no space to be a student\'s, and the order of its numbers counts',
+    'an id, an e-mail or a name in the policy means that student, and not a folder',
+    'an extension is for the students whom it names, and for their partners in that lab',
+    'a name without a space counts in the list of an exam or a hunt',
+    'work that earns no points neither adds nor removes a penalty for type errors',
+    'excused days cover each submission of the students whom the policy names',
+  ]],
+]);
+
+const RULES_FOR_OLD_GRADINGS = [
+  'late work counts only if it raises the total, with its type errors and the points by hand',
+  'partners who have split keep their excused days for the work that they shared',
+];
+
+const OPENING = 'This version of the kit grades by corrected rules';
+
+export function findRulesMatters(grades: ClassGrades): readonly Matter[] {
+  const change = recordedRulesChange(grades.journal?.runs ?? []);
+  const text = change && describeChange(change, grades);
+  if (change === undefined || text === undefined) return [];
+  const headline = change.moves === undefined ? '1 change of rules may have moved totals'
+    : `${countOf(change.moves.length, 'total')} moved with the kit's rules`;
+  const remedy = `${adviseChecking(change)}, and then run: ${HOW_TO_CONFIRM}`;
+  // The code has no student in it, so that it is the same in all clones, and after `forget`.
+  const doubt = {kind: 'rules', facts: [RULES_VERSION]};
+  return offerConfirmation({text, remedy, headline}, doubt, grades);
+}
+
+/**
+ * Returns the note for results without a course. A command prints it before it changes anything,
+ * because no later one could know of it.
+ */
+export function notesOnRules(folder: string, grades: ClassGrades | undefined): readonly string[] {
+  if (grades === undefined) return [];
+  const from = policyThatStands(grades.journal?.runs ?? [])?.formerRules;
+  // A run of this kit that was stopped has also left reports that differ from the journal.
+  const mayHaveMoved = hasGradingBeforeSchema8(grades.people.owners.keys()) &&
+    withoutBuild(grades.run.kit) !== withoutBuild(kitBuild());
+  if (from === undefined && !mayHaveMoved) return [];
+  const moves = findMovedTotals(folder, grades);
+  if (from === undefined && moves === undefined) return [];
+  const change = {from: from ?? RULES_VERSION, ...moves && {moves}};
+  const text = describeChange(change, grades);
+  return text === undefined ? [] : [`${text}. ${adviseChecking(change)}.`];
+}
+
+/** Returns undefined if the reports show that no total has moved. */
+function describeChange({from, moves}: RulesChange, {people}: ClassGrades): string | undefined {
+  if (moves?.length === 0) return undefined;
+  if (moves !== undefined) {
+    return `${OPENING}. These totals differ from those in the earlier reports: ` +
+      moves.map(describeMove).join('; ');
+  }
+  const rules = [
+    ...[...RULES_BY_VERSION].flatMap(([version, texts]) => (version > from ? texts : [])),
+    ...hasGradingBeforeSchema8(people.owners.keys()) ? RULES_FOR_OLD_GRADINGS : [],
+  ];
+  return `${OPENING}, and found no earlier reports to show whose totals moved. These rules are ` +
+    `new: ${rules.join('; ')}`;
+}
+
+function describeMove({who, before, after}: MovedTotal): string {
+  return `${studentLabel(who, [who.submission])} ${before ?? 'none'} -> ${after ?? 'none'}`;
+}
+
+function adviseChecking({moves}: RulesChange): string {
+  return moves === undefined ? `Compare the new ${TOTALS_FILE} with your gradebook`
+    : 'Check these students in your gradebook';
+}

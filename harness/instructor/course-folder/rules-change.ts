@@ -1,0 +1,61 @@
+/**
+ * Finds what today's rules change in a course, before a command replaces the old reports.
+ *
+ * The change is recorded in a class list. That line belongs to no act, so it outlasts an undo and
+ * `compact`, and git brings it to every clone.
+ * Promises: nothing is written.
+ * Read next: course-journal.ts, which records it; commands/rules-matters.ts, which words it.
+ */
+import {definedFields} from '../../host/json';
+import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
+import type {RulesChange} from '../journal/former-rules';
+import {HandIns} from '../journal/hand-ins';
+import {journalFile} from '../journal/journal';
+import type {RunLine} from '../journal/journal';
+import {classListsIn, policyThatStands} from '../journal/telling-runs';
+import {wholeClassGrades} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
+import {areReportsBehind, hasStamp} from '../reports/report-stamp';
+import {findMovedTotals} from '../reports/reported-totals';
+
+/** Returns the change that the journal lacks so far. @param folder has the reports. */
+export function findRulesChange(folder: string, grades: ClassGrades): RulesChange | undefined {
+  const runs = grades.journal?.runs ?? [];
+  const from = policyThatStands(runs)?.formerRules;
+  if (from !== undefined) return {from, ...definedFields({moves: findMovedTotals(folder, grades)})};
+  const recorded = recordedRulesChange(runs);
+  if (recorded === undefined) return findChangeOfOldGradings(folder, grades);
+  if (recorded.moves !== undefined) return undefined;
+  if (!hasStamp(folder) || !areReportsBehind(folder, grades)) return undefined;
+  const moves = compareAfterPull(folder, runs);
+  return moves && {...recorded, moves};
+}
+
+/** Joins what the clones of a course have found. One with reports knows more than one without. */
+export function recordedRulesChange(runs: readonly RunLine[]): RulesChange | undefined {
+  const changes = classListsIn(runs).flatMap(({rulesChange}) => rulesChange ?? []);
+  if (changes.length === 0) return undefined;
+  const from = Math.min(...changes.map(change => change.from));
+  if (changes.every(({moves}) => moves === undefined)) return {from};
+  const movesByStudent = new Map(changes.toReversed().flatMap(({moves = []}) => moves)
+    .map(move => [JSON.stringify(move.who), move]));
+  return {from, moves: [...movesByStudent.values()]};
+}
+
+/** A policy of today's version says nothing about the reports, so only a move that shows counts. */
+function findChangeOfOldGradings(folder: string, grades: ClassGrades): RulesChange | undefined {
+  if (!hasGradingBeforeSchema8(grades.people.owners.keys())) return undefined;
+  if (areReportsBehind(folder, grades)) return undefined;
+  const moves = findMovedTotals(folder, grades) ?? [];
+  return moves.length === 0 ? undefined : {from: RULES_VERSION, moves};
+}
+
+/** A clone without reports took up the rules first. This clone may have those of that moment. */
+function compareAfterPull(folder: string, runs: readonly RunLine[]): RulesChange['moves'] {
+  const {at} = classListsIn(runs).find(({rulesChange}) => rulesChange !== undefined)!;
+  const handIns = new HandIns();
+  handIns.read(journalFile(folder), {before: at!});
+  if (handIns.runs.length === 0) return undefined;
+  const grades = wholeClassGrades(handIns);
+  return areReportsBehind(folder, grades) ? undefined : findMovedTotals(folder, grades);
+}
