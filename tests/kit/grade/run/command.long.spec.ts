@@ -75,9 +75,9 @@ describe('the command grade', function suite() {
     expect(stderr).to.equal('');
     expect(stdout).to.match(/^Subject: 4 submissions in .*\n$/);
     expect(status).to.equal(0);
-    expect(filesOfFirst).to.deep.equal(['ben.json', 'feedback', 'gita.json', 'grades.csv',
-      'gus.json', 'hand-ins', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'totals.csv',
-      'verdicts', 'zed.json']);
+    expect(filesOfFirst).to.deep.equal(['.kit-files', 'ben.json', 'feedback', 'gita.json',
+      'grades.csv', 'gus.json', 'hand-ins', 'journal.jsonl', 'junit', 'junit.xml', 'report',
+      'totals.csv', 'verdicts', 'zed.json']);
     const {times} = JSON.parse(gradeOfFirst) as Grade;
     // One file was written before the run, and the other one after it.
     const [fromMs = 0, untilMs = 0] =
@@ -137,7 +137,7 @@ describe('the command grade', function suite() {
     expect(second.stdout).to.match(/^Nobody else's points moved\.$/m);
     const kept = ['ben.json', 'feedback', 'gita.json', 'grades.csv', 'gus.json', 'hand-ins',
       'journal.jsonl', 'notes.json', 'report', 'totals.csv', 'verdicts', 'zed.json'];
-    expect(filesIn('out')).to.have.members([...kept, 'findings', 'similarity.csv']);
+    expect(filesIn('out')).to.have.members([...kept, '.kit-files', 'findings', 'similarity.csv']);
     expect(filesIn('secret'), 'pairs outlast a later run').to.deep.equal(filesIn('out'));
     expect(fs.readFileSync(at('out/ben.json'), 'utf8')).to.equal(gradeOfFirst);
     expect(filesIn('out/feedback')).to.include('ben.html');
