@@ -43,6 +43,7 @@ import {SubmissionRunner} from './submission-runner';
 import type {OwnStage, RunnerOptions} from './submission-runner';
 import {onFirstSeed, tasksOf} from './tasks';
 import type {Task} from './tasks';
+import {listUnwrittenFiles} from './unwritten-work';
 
 /**
  * With 'all at once', the labs run in one batch, while the types are checked.
@@ -235,10 +236,13 @@ class Grading {
     const broken = new Set(labsUsedBy(lab).flatMap(used => this.states.failingFilesIn(used)));
     let standIns: readonly Finding[] | undefined;
     for (const part of partsInOrder(lab)) {
+      const findings = findingsInPart(own, part);
       // Passed tests run too, because an earlier mistake may hide one of this lab.
-      const repeatable = findingsInPart(own, part).filter(canUseStandIns);
+      const repeatable = findings.filter(canUseStandIns);
       const tasks = repeatable.map(({task}) => task);
-      const files = [...broken].filter(file => !this.compiledLabs.files.includes(file)).sort();
+      const unwritten = listUnwrittenFiles(lab, part, {findings, texts: this.taken.texts});
+      const kept = [...this.compiledLabs.files, ...unwritten];
+      const files = [...broken].filter(file => !kept.includes(file)).sort();
       if (repeatable.some(isToRepeat) && files.length > 0) {
         this.options.onStandIns?.(files, tasks);
         const isBegun = this.runner.isBegun(lab);
