@@ -20,7 +20,7 @@ import {counted} from '../../world/text-layout';
 import {notesOnUnfinished} from './course-matters';
 import type {CourseChange} from './course-reports';
 import {locateReports} from '../reports/held-uploads';
-import {STAMP_FILE} from '../reports/report-stamp';
+import {STAMP_FILE} from '../reports/report-files';
 import {COMPARED_REPORT} from '../reports/reported-totals';
 import {movesSince} from './moved-elsewhere';
 
