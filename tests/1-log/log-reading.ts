@@ -101,15 +101,19 @@ export function changedByReading(
   });
 }
 
+/** This form says that entriesFrom returned undefined where no entry follows. */
+const PAST_THE_END = 'past the end';
+
 function judgeQuestions(questions: readonly Question[], answers: readonly Answer[]): void {
   questions.forEach(({said, right}, n) => {
     const answer = answers[n]!;
     const isRight = right === undefined ? 'undefined' in answer
       : 'value' in answer && isSame(answer.value, right);
     if (isRight) return;
+    const form = said === 'termAt(0)' ? said : patternOf(`${said} ${shownAnswer(answer)}`);
     throw wrongValue({
       rule: 'answers-follow-from-entries',
-      form: said === 'termAt(0)' ? said : patternOf(`${said} ${shownAnswer(answer)}`),
+      form: 'undefined' in answer && isSame(right, []) ? PAST_THE_END : form,
       claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — this does not agree with the ` +
         'entries that it holds.',
       got: answer, wanted: right, who: said, code: printCode(`log.${said}`, right),
@@ -213,6 +217,7 @@ function listIn(answer: Answer, entries: readonly LogEntry[]): readonly unknown[
   const wanted = 'refused' in answer ? 'an array of the entries as they arrived' : 'an array';
   throw new LabFailure({
     kind: 'contract', rule: 'entries-from-is-an-array',
+    ...'undefined' in answer && entries.length === 0 && {form: PAST_THE_END},
     claim: `RaftLog answered entriesFrom(1) with ${shownAnswer(answer)} — it must return ` +
       `${wanted}.`,
     code: printCode('log.entriesFrom(1)', jsonOf(entries)),

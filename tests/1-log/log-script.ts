@@ -156,12 +156,17 @@ export class LogScript {
   appendKept(prev: string, name: string, entries: readonly LogEntry[]): this {
     const {index, term} = positionOf(prev);
     this.changing(`AppendEntries prev=${prev} entries=[${places(entries, index)}]`, entries, index);
-    this.held = [...this.held.slice(0, index), ...entries];
+    const before = this.held;
+    this.held = [...before.slice(0, index), ...entries];
     return this.step({
       operations: [called('appendEntries', [index, term, {$ref: name}])],
       code: [`log.appendEntries(${index}, ${term}, ${name});`],
       shows: printCode(`log.appendEntries(${index}, ${term}, ${name})`, true),
-      judge: ([answer]) => this.mustNotThrow(answer!, 'appendEntries()'),
+      judge: ([answer]) => {
+        this.mustNotThrow(answer!, 'appendEntries()');
+        if (!isAnswer(answer!, false)) return;
+        throw wrongAnswer({answer: answer!, before, prev, success: true});
+      },
     });
   }
 

@@ -9,7 +9,7 @@ import {runWithValues} from '../1-log/lost-key';
 import {VERY_MANY_MESSAGES} from './extremes';
 import {NetworkScript} from './network-script';
 import {
-  ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_ENDPOINT, DEAD_SENDER, FRESH_ENDPOINT,
+  ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_RECEIVER, DEAD_SENDER, FRESH_ENDPOINT,
   IN_ORDER, STILL_COMES, THROWN_AWAY,
 } from './rules';
 
@@ -147,9 +147,9 @@ lab(2, 'network', () => {
       network.send('S2', 'S1', 'to the living');
       network.advance(0);
 
-      await network.expectNothing('Former S1', DEAD_ENDPOINT);
       await network.expectNothing('S2', DEAD_SENDER);
-      await network.expectReceived('S1', {from: 'S2', messages: ['to the living']}, DEAD_ENDPOINT);
+      await network.expectNothing('Former S1', DEAD_RECEIVER);
+      await network.expectReceived('S1', {from: 'S2', messages: ['to the living']}, FRESH_ENDPOINT);
     });
 
     scenario('a restart does not heal a cut link', {

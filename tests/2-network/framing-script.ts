@@ -17,7 +17,10 @@ import {LIMIT_HINT} from './framing-rules';
 import {symptomOf} from './network-words';
 import {RecordedScript} from './recorded-script';
 import type {BrokenRule, ToldOperation} from './recorded-script';
+import {hinting} from './rules';
 import type {Rule} from './rules';
+
+const LENGTH_BYTES = 4;
 
 export class FramingScript extends RecordedScript {
   /** @param frameBytesMax the decoders' limit; their own default if absent. */
@@ -79,18 +82,23 @@ export class FramingScript extends RecordedScript {
       }
     }
     const answers = [...await this.runAll()];
-    for (const cutting of cuttings) {
-      const pushes = answers.splice(0, 1 + cutting.length).slice(1).map(framesIn);
-      this.judge(stream, cutting, {pushes, rule});
-    }
+    const runs = cuttings.map(cutting =>
+      ({cutting, pushes: answers.splice(0, 1 + cutting.length).slice(1).map(framesIn)}));
+    const wrong = runs.filter(({pushes}) => !isDeepStrictEqual(pushes.flat(), stream.frames));
+    const [first] = wrong;
+    if (first === undefined) return;
+    // A cutting that only loses a message must not hide one in which the stream is misread.
+    const misread = wrong.find(({pushes}) => !staysInStep(pushes.flat(), stream.frames));
+    const {cutting, pushes} = misread ?? first;
+    const {hint} = this.classify(first.pushes.flat(), stream.frames, rule);
+    this.refuse(stream, cutting, {pushes, rule: hinting(rule, hint)});
   }
 
-  private judge(
+  private refuse(
     stream: Stream, cutting: Cutting,
     {pushes, rule}: {readonly pushes: readonly (readonly Frame[])[]; readonly rule: Rule},
-  ): void {
+  ): never {
     const found = pushes.flat();
-    if (isDeepStrictEqual(found, stream.frames)) return;
     const chunks = cutting.length === 1 ? 'in one chunk' : `cut into ${cuttingWords(cutting)}`;
     const input = `${stream.bytes.length} bytes ${chunks}`;
     const sides = contrastFrames(found, stream.frames);
@@ -118,7 +126,9 @@ export class FramingScript extends RecordedScript {
     if (haveSameMessages(found, awaited)) return {compared, hint, form: 'errors'};
     const notRefused = awaited.filter((frame, n) => !this.isRefusedAtLimit(frame, found[n]));
     if (haveSameMessages(found, notRefused)) return {compared, hint: LIMIT_HINT, form: 'limit'};
-    return {compared, hint};
+    if (!staysInStep(found, awaited)) return {compared, hint};
+    const isRefusing = found.some(frame => !awaited.some(right => isDeepStrictEqual(frame, right)));
+    return {compared, hint, form: isRefusing ? 'refused' : 'lost'};
   }
 
   /** A frame is at the limit if it fills it, with or without the four bytes of its length. */
@@ -158,6 +168,27 @@ export class FramingScript extends RecordedScript {
     });
     return 'value' in answer ? Number(answer.value) : NaN;
   }
+}
+
+/**
+ * True if the decoder only leaves out or refuses whole frames. An error of any other size shows
+ * that it has lost its place in the stream, so it may take a part of a message for a message.
+ */
+function staysInStep(found: readonly Frame[], awaited: readonly Frame[]): boolean {
+  let next = 0;
+  return found.every(frame => {
+    const position = awaited.findIndex((right, n) => n >= next && standsFor(frame, right));
+    next = position + 1;
+    return position !== -1;
+  });
+}
+
+function standsFor(found: Frame, awaited: Frame): boolean {
+  if (isDeepStrictEqual(found, awaited)) return true;
+  const {error} = Object(found) as {readonly error?: {readonly bytes?: unknown} | null};
+  const bytes = 'error' in awaited
+    ? awaited.error.bytes : message(awaited.message).bytes.length - LENGTH_BYTES;
+  return error?.bytes === bytes;
 }
 
 function haveSameMessages(found: readonly Frame[], awaited: readonly Frame[]): boolean {

@@ -20,6 +20,10 @@ export interface Rule {
   readonly hints?: Readonly<Partial<Record<Symptom, string>>>;
   /** Is set if only one of the rule's functions can cause what the test looks for. */
   readonly origin?: Origin;
+  /** The rule's row may give this form another harm. */
+  readonly form?: string;
+  /** This rule breaks instead if only the right messages arrive, but too few or too many. */
+  readonly ifIntact?: Rule;
 }
 
 /** The rule with one hint for whatever is seen: of a row that only one mistake breaks. */
@@ -48,6 +52,12 @@ export const ARRIVES: Rule = {
       'finds it?',
     more: 'Does receive() also remove the message that it returns?',
   },
+};
+
+const ARRIVES_AS_SET: Rule = {
+  ...ARRIVES,
+  rule: 'a message must arrive once, or twice if it is duplicated',
+  why: 'This test checks the contents of messages, so they must arrive first.',
 };
 
 export const ANY_JSON: Rule = {
@@ -88,14 +98,20 @@ export const FRESH_ENDPOINT: Rule = {
   why: 'Messages that a server has received but not handled are in its memory, and a crash loses ' +
     'them.',
   hints: {more: 'Does the new endpoint start with the messages of the old one?'},
+  ifIntact: ARRIVES,
 };
 
-export const DEAD_ENDPOINT: Rule = {
+const DEAD_ENDPOINT: Rule = {
   id: 'network-former-endpoint-is-dead',
   rule: 'an endpoint that was replaced must not send or receive',
   why: 'The process that held the endpoint has crashed. If its messages were still sent, one ' +
     'server could vote twice in a term.',
   hints: {more: 'How does an endpoint find out that it has been replaced?'},
+};
+
+export const DEAD_RECEIVER: Rule = {
+  ...DEAD_ENDPOINT, form: 'receives',
+  why: 'The process that held the endpoint has crashed, and its messages are lost with it.',
 };
 
 export const DEAD_SENDER: Rule = {
@@ -119,6 +135,7 @@ export const SENT_AS_IT_WAS: Rule = {
   why: 'The sender goes on changing its own objects. A log that grows must not grow in a message ' +
     'that was sent long ago.',
   hints: {other: 'When do you copy the message, and does the copy include the objects inside it?'},
+  ifIntact: ARRIVES_AS_SET,
 };
 
 export const OWN_COPY: Rule = {
@@ -128,6 +145,7 @@ export const OWN_COPY: Rule = {
     'without sending anything, and no message explains the failure.',
   hints: {other: 'How many copies do you make: one per send(), or one for everybody who gets the ' +
     'message?'},
+  ifIntact: ARRIVES_AS_SET,
 };
 
 export const SETTINGS_COPIED: Rule = {

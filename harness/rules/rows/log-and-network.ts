@@ -18,6 +18,18 @@ const AT_THE_LIMIT: RuleCase = {
   form: /^limit$/, harm: 'progress',
   when: 'only a frame at the size limit is refused, as oversize',
 };
+const ONLY_LOST: RuleCase = {
+  form: /^lost$/, harm: 'progress',
+  when: 'whole messages are only missing, as if the network had lost them',
+};
+const ONLY_REFUSED: RuleCase = {
+  form: /^refused$/, harm: 'progress', when: 'whole messages are only refused with an error',
+};
+const ONLY_DROPPED = [...ONLY_ERRORS, ONLY_LOST, ONLY_REFUSED];
+const PAST_THE_END: RuleCase = {
+  form: /^past the end$/, harm: 'progress',
+  when: 'entriesFrom only returns undefined in place of an empty array',
+};
 
 export const LOG_AND_NETWORK_RULES = {
   'all-entries-are-added': {
@@ -30,6 +42,7 @@ export const LOG_AND_NETWORK_RULES = {
     harm: 'data',
     cases: [
       {form: /^termAt\(0\)$/, harm: 'progress', when: 'only the answer to termAt(0) is wrong'},
+      PAST_THE_END,
     ],
   },
   'conflict-cuts-the-rest': {
@@ -58,7 +71,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'entries-from-is-an-array': {
     title: 'The log does not return its entries as a plain array',
-    harm: 'data',
+    harm: 'data', cases: [PAST_THE_END],
   },
   'entries-have-two-fields': {
     title: 'The log adds an extra field to an entry',
@@ -153,7 +166,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'decoders-share-nothing': {
     title: 'The decoders of different connections affect each other',
-    harm: 'data', functions: ['framing.push'],
+    harm: 'data', functions: ['framing.push'], cases: [ONLY_LOST],
   },
   'frames-at-once': {
     title: 'The decoder does not return a frame as soon as it is complete',
@@ -161,13 +174,13 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'frames-come-back-in-order': {
     title: 'The decoder does not return the frames that the stream holds',
-    harm: 'data', functions: ['framing.push'], cases: [...ONLY_ERRORS, AT_THE_LIMIT],
+    harm: 'data', functions: ['framing.push'], cases: [...ONLY_DROPPED, AT_THE_LIMIT],
   },
   'frames-cost-no-others': {
     title: 'The decoder misreads a stream that has an oversize frame in it',
     harm: 'data',
     functions: ['framing.push', userOf('framing', 'frameBytesMax')],
-    cases: [...ONLY_ERRORS, AT_THE_LIMIT],
+    cases: [...ONLY_DROPPED, AT_THE_LIMIT],
   },
   'frames-have-length-and-json': {
     title: 'The encoder writes a frame with the wrong length or body',
@@ -175,7 +188,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'frames-in-any-chunks': {
     title: 'The decoder misreads a stream that arrives in chunks',
-    harm: 'data', functions: ['framing.push'], cases: ONLY_ERRORS,
+    harm: 'data', functions: ['framing.push'], cases: ONLY_DROPPED,
   },
   'frames-keep-their-bytes': {
     title: 'A frame changes when the next one is encoded',
@@ -183,7 +196,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'frames-own-their-memory': {
     title: 'The decoder misreads a frame when the caller reuses a chunk',
-    harm: 'data', functions: ['framing.push'],
+    harm: 'data', functions: ['framing.push'], cases: [ONLY_LOST],
   },
   'frames-refuse-what-is-no-json': {
     title: 'The encoder does not throw a TypeError for a value that is not JSON',
@@ -264,6 +277,7 @@ export const LOG_AND_NETWORK_RULES = {
   'network-former-endpoint-is-dead': {
     title: 'An endpoint still sends or receives after it was replaced',
     harm: 'data',
+    cases: [{form: /^receives$/, harm: 'progress', when: 'the old endpoint only receives'}],
     functions: ['network.createEndpoint', 'network.receive', 'network.send'],
   },
   'network-gives-own-copies': {

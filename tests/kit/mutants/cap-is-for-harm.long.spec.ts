@@ -1,6 +1,6 @@
 /**
- * A lost key named __proto__ and a refused frame at the size limit bring no cap. Any other loss in
- * the same test still does.
+ * A lost key named __proto__ and a refused frame at the size limit bring no cap. Any other changed
+ * message in the same test still does, and so does a misread stream.
  *
  * Read next: tests/1-log/lost-key.ts; tests/2-network/framing-script.ts.
  */
@@ -150,14 +150,16 @@ describe('the safety cap', () => {
       }
     });
 
-    it('applies to a decoder that loses the next frame too', async () => {
+    it('spares a decoder that loses the next frame too', async () => {
       const skipsTooMuch = {find: 'this.bytesToSkip = bytes;', replace: 'this.bytesToSkip = 1e6;'};
       expect(await findHarm(refusing(CHECK.replace('>', '>='), skipsTooMuch), 'chunk-9'))
-        .to.equal('data');
+        .to.equal('progress');
     });
 
-    it('applies to a decoder that refuses smaller frames', async () => {
-      expect(await findHarm(refusing('bytes > 255'), 'chunk-4')).to.equal('data');
+    it('applies to a decoder that loses its place in the stream', async () => {
+      const skipsNothing = {find: 'this.bytesToSkip = bytes;', replace: ''};
+      expect(await findHarm(refusing(CHECK.replace('>', '>='), skipsNothing), 'chunk-9'))
+        .to.equal('data');
     });
   });
 

@@ -94,7 +94,7 @@ function checkIndex(`],
   },
   'L-entries-from-one': {
     mistake: 'entriesFrom gives one entry only',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['    return this.entries.slice(this.positionOf(index));',
        '    return this.entries.slice(this.positionOf(index), index);'],

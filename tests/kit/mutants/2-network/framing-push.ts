@@ -134,7 +134,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'drops-falsy-frames': {
     mistake: 'returns no frame for null, false, 0 and the empty text',
-    harms: 'data',
+    harms: 'progress',
     edits: [
       ['    return frames;',
        '    return frames.filter(frame => \'error\' in frame || Boolean(frame.message));'],
@@ -155,7 +155,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'only-the-last-frame': {
     mistake: 'returns the last frame of a chunk only',
-    harms: 'data',
+    harms: 'progress',
     edits: [['    return frames;', '    return frames.slice(-1);']],
     caughtBy: ['chunk-2', 'chunk-4'],
     says: /the decoder must return each frame once, in/,

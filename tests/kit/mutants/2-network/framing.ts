@@ -56,7 +56,7 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
   },
   'little-endian': {
     mistake: 'writes and reads the length with its least byte first',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['setUint32(0, body.length);', 'setUint32(0, body.length, true);'],
       ['getUint32(0);', 'getUint32(0, true);'],

@@ -15,13 +15,13 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'returns-the-old-endpoint': {
     mistake: 'creates an endpoint once, and returns it again after a restart',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['    const endpoint = new RaftEndpoint(server, this);',
        '    const endpoint = this.endpoints.get(server) ?? new RaftEndpoint(server, this);'],
     ],
     caughtBy: ['restart', 'replaced-endpoint'],
-    says: /S2 received "waiting" from S1|Former S1 received "waiting" from S2, "to the/,
+    says: /S2 received "from the dead" from S1|S2 received "waiting" from S1/,
   },
   'restart-heals': {
     mistake: 'a restart mends the links of a server',
