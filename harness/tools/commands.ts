@@ -13,6 +13,7 @@ to the reference. With --grep, neither counts. These options have other checks:
   --steps     a mutant passes its own step's tests and is not listed with a
               reason, or a direct test fails a correct variant
   --points    a mutant that harms data keeps more than the safety cap allows,
+              any other mutant breaks a rule that protects data,
               or the figure for harmless mutants is clearly below its baseline
   --slowest   a mutant takes over three times as long as the reference, or
               writes over 20 MB

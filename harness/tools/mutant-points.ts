@@ -2,7 +2,7 @@
  * `flotilla mutants --points`: the share of points that each mutant keeps, by what it harms.
  *
  * Promises: a sample only thins out the medians. The exit code depends on all mutants: those that
- * harm nothing always run in full, and those that harm data run until the cap is certain.
+ * harm nothing always run in full, and the others run until the cap is certain.
  * With `--cap-only`, no others run, and there are no medians.
  * With `--json`, each row is saved at once, and rows that the file has already are not run again.
  * Read next: mutant-grades.ts, which measures; points-table.ts, which prints.
@@ -92,8 +92,7 @@ export async function measureMutants(
     countByKind.set(`${unit.name} ${harms}`, count + 1);
     const isInSample = !capOnly && (harms === 'nothing' || count % Number(sample) === 0);
     const known = savedRow(mutant);
-    const isEnough = known?.cpuSeconds !== undefined ||
-      !isInSample && (harms !== 'data' || known?.safetyBroken !== undefined);
+    const isEnough = (isInSample ? known?.cpuSeconds : known?.safetyBroken) !== undefined;
     const figures = isEnough ? known : await pass.measure(mutant, unit, isInSample);
     const {harms: _former, ...rest} = {...figures};
     const row = {

@@ -75,14 +75,20 @@ export function judgeGoals(rows: readonly MutantRow[]): GoalReport {
   const costly = nothing.filter(row => !keepsEnough(row));
   const enough = nothing.length - costly.length;
   const unlabelled = rows.filter(({harms}) => harms === undefined);
+  const others = rows.filter(({harms}) => harms !== 'data');
+  const marked = others.filter(({safetyBroken = []}) => safetyBroken.length > 0);
   return {
-    isMet: cap.isMet,
+    isMet: cap.isMet && marked.length === 0,
     lines: [
       ...cap.lines,
+      `Not labelled as harming data: ${marked.length} of ${others.length} break a rule that ` +
+        'protects data (goal: none).',
+      ...marked.map(({lab, id, safetyBroken = []}) =>
+        `  lab ${lab}, ${id}: ${safetyBroken.join(', ')}. Its "harms" or the rule is wrong.`),
       `Harm nothing: ${enough} of ${nothing.length} keep at least ${percent(HARMLESS_KEPT_MIN)}.`,
       ...costly.map(missLine),
       ...unlabelled.length === 0 ? []
-        : [`Left out, because they have no "harms": ${unlabelled.map(({id}) => id).join(' ')}`],
+        : [`These have no "harms": ${unlabelled.map(({id}) => id).join(' ')}`],
     ],
   };
 }

@@ -21,8 +21,8 @@ export interface Mutant {
   readonly mistake: string;
   /**
    * The worst that the mistake can harm, judged by the mistake and not by the rules that catch it.
-   * In labs 0 and 2, a wrong answer counts as 'progress'. So does a message that the network drops,
-   * because Raft sends it again.
+   * In labs 0 and 2, a wrong answer counts as 'progress'. So does a whole message that is dropped,
+   * because Raft sends it again. `mutants --points` fails if only this or only the cap says 'data'.
    */
   readonly harms?: Protection;
   readonly lab: number;

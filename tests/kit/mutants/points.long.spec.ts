@@ -38,6 +38,20 @@ describe('the points that mutants keep', () => {
     expect(judgeGoals([costly]).lines).to.include('  lab 3, costly: 50 %. It breaks a-rule in 2.');
   });
 
+  it('fail by one mutant that has the cap but not the label', () => {
+    const marked = row('marked', {harms: 'progress', kept: 0.7, safetyBroken: ['one-vote']});
+    const {isMet, lines} = judgeGoals([capped, marked]);
+    expect(isMet).to.equal(false);
+    expect(lines).to.include('  lab 3, marked: one-vote. Its "harms" or the rule is wrong.');
+  });
+
+  it('are searched for the cap outside the sample too', async () => {
+    const mutants = allMutants().filter(({id}) => ['T-both-go', 'X-visits-twice'].includes(id))
+      .map(mutant => ({...mutant, harms: 'progress' as const}));
+    const [, skipped] = await measureMutants(mutants, {sample: '2'});
+    expect(skipped).to.deep.include({isInSample: false, safetyBroken: ['one-road-has-red']});
+  });
+
   describe('are capped, without a run of all tests,', () => {
     const labsById = {
       'direct-compares-only-1000-entries-of-a-request': '1',
