@@ -60,7 +60,9 @@ export class NetworkBridge {
   /** Carries messages until nothing more is sent and nothing more comes out. */
   async carry(): Promise<void> {
     for (let quietMs = 0, passedMs = 0; quietMs < QUIET_MS; passedMs++) {
-      if (passedMs > LIMIT_MS) this.fail(`still carries messages after ${LIMIT_MS}ms`);
+      if (passedMs > LIMIT_MS) {
+        this.fail({text: `still carries messages after ${LIMIT_MS}ms`, storedAs: 'never rests'});
+      }
       const taken = await this.step();
       quietMs = taken ? 0 : quietMs + 1;
     }

@@ -5,7 +5,8 @@
  */
 import {lab, scenario, section} from '../../harness/scenario';
 import {
-  FOLLOWS, FRESH, NO_LEADER_YET, ONE_VOTE, SAME_TERM_LEADER, STALE, TWO_OF_FIVE, WON_ALREADY,
+  FOLLOWS, FRESH, GRANTS, NO_LEADER_YET, ONE_VOTE, REPLICATED, SAME_TERM_LEADER, STALE, STANDS,
+  TWO_OF_FIVE, WON_ALREADY,
 } from './because';
 import {expectMajorities} from './majorities';
 
@@ -105,6 +106,7 @@ lab(5, 'election', () => {
 
       cluster.partition(['S1', 'S3'], ['S2', 'S4', 'S5']);
       await cluster.startElection('S1');
+      cluster.expectTerm('S1', 2, STANDS);
       await cluster.deliver();
       await cluster.startElection('S4');
       await cluster.startElection('S4');
@@ -212,8 +214,10 @@ lab(5, 'election', () => {
       cluster.isolate('S3');
       await cluster.submit('S1', 'x = 1');
       await cluster.replicateAndDeliver('S1');
+      cluster.expectCommands('S2', ['x = 1'], REPLICATED);
       await cluster.startElection('S3');
       await cluster.startElection('S3');
+      cluster.expectTerm('S3', 3, STANDS);
 
       cluster.heal();
       await cluster.startElection('S3');
@@ -236,6 +240,7 @@ lab(5, 'election', () => {
       await cluster.startElection('S3');
       await cluster.elect('S1');
       await cluster.elect('S2');
+      for (const voter of cluster.others('S2')) cluster.expectVotedFor(voter, 'S2', GRANTS);
 
       await cluster.release();
       await cluster.deliver();

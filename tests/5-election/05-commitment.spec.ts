@@ -4,7 +4,7 @@
  * Paper: §5.2, §5.4.
  */
 import {lab, scenario, section} from '../../harness/scenario';
-import {ACROSS_CRASHES, COMPLETE} from './because';
+import {ACROSS_CRASHES, COMPLETE, GRANTS, REPLICATED, STANDS} from './because';
 
 lab(5, 'election', () => {
   section('§5.4', 'changing leaders', () => {
@@ -15,6 +15,7 @@ lab(5, 'election', () => {
       cluster.isolate('S3');
       await cluster.submit('S1', 'x = 1');
       await cluster.replicateAndDeliver('S1');
+      cluster.expectCommands('S2', ['x = 1'], REPLICATED);
 
       cluster.crash('S1');
       cluster.heal();
@@ -57,10 +58,11 @@ lab(5, 'election', () => {
     }, async ({cluster}) => {
       cluster.hold({type: 'RequestVote'});
       await cluster.startElection('S1');
+      cluster.expectTerm('S1', 1, STANDS);
       await cluster.startElection('S2');
       await cluster.release({from: 'S1', to: 'S3'});
       await cluster.deliver();
-      cluster.expectVotedFor('S3', 'S1', ACROSS_CRASHES);
+      cluster.expectVotedFor('S3', 'S1', GRANTS);
 
       cluster.crash('S3');
       await cluster.restart('S3');
@@ -77,6 +79,7 @@ lab(5, 'election', () => {
       cluster.hold({to: 'S1', type: 'RequestVoteResults'});
       await cluster.startElection('S1');
       await cluster.deliver();
+      cluster.expectVotedFor('S1', 'S1', STANDS);
 
       cluster.crash('S1');
       await cluster.restart('S1');

@@ -6,6 +6,28 @@
  */
 import type {Because} from '../../harness/scenario';
 
+export const STANDS: Because = {
+  source: '§5.2, Figure 2 "Candidates"',
+  text: 'To begin an election a server increments currentTerm, votes for itself, resets its ' +
+    'election timer, and asks every other server for its vote. If nobody wins, it does all of ' +
+    'this again in the next term, where the old votes no longer count.',
+  functions: ['election.becomeCandidate'],
+};
+
+export const GRANTS: Because = {
+  source: '§5.2, §5.4.1',
+  text: 'A server that has not voted in a term grants its vote to the first candidate whose log ' +
+    'is at least as up to date as its own. The rest of this test needs that vote.',
+  functions: ['election.handleRequestVote', 'election.requestVoteFor'],
+};
+
+export const REPLICATED: Because = {
+  source: '§5.3',
+  text: 'A follower stores the entries that its leader sends. The rest of this test needs this ' +
+    'entry on a majority.',
+  functions: ['replication.handleAppendEntries', 'replication.appendEntriesFor'],
+};
+
 export const FOLLOWS: Because = {
   source: '§5.2',
   text: 'A new leader sends AppendEntries to all other servers at once, so that none of them ' +

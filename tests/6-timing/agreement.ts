@@ -18,22 +18,50 @@ const NEXT_INDEX: Because = {
   text: 'A leader appends each command once, right after the last entry. A command that is in ' +
     'the log twice is applied twice, and any extra entry holds a command that no client sent.',
 };
+const EMPTY_ENTRIES = {
+  form: 'empty entries',
+  why: {
+    source: '§5.2, §8',
+    text: 'The entries in between hold no command. Each new leader adds one such entry, but this ' +
+      'test gives no reason for an election.',
+  },
+  functions: ['timing.leadershipBegan', 'timing.electionTimerReset', 'reads.leadershipBegan'],
+};
 const NO_MAJORITY: Because = {
   source: '§5.3, §5.4',
   text: 'No entry is committed before a majority of all servers store it. Here, too few servers ' +
     'can reach each other.',
 };
 
+interface Indexes {
+  readonly before: number;
+  readonly found: number;
+}
+
 /** A command took the place right behind another one, in the same leader's log. */
-export function expectNext(before: number, found: number, command: Command): void {
+export function expectNext(
+  cluster: TimedCluster, {before, found}: Indexes, command: Command,
+): void {
   if (found === before + 1) return;
+  const isHarmless = found > before && !hasCommandBetween(cluster, {before, found});
   throw new LabFailure({
     kind: 'contract', rule: 'commands-follow-each-other',
     compared: {actual: found, expected: before + 1},
     claim: `The command ${JSON.stringify(command).slice(0, 20)} took index ${found} — the last ` +
       `one took index ${before}, and nothing else was submitted.`,
     why: NEXT_INDEX, functions: ['reads.leadershipBegan', 'timing.entriesAppended'],
+    ...isHarmless && {...EMPTY_ENTRIES, facts: cluster.whatAllDid()},
   });
+}
+
+function hasCommandBetween(cluster: TimedCluster, {before, found}: Indexes): boolean {
+  const leader = cluster.leader();
+  const log = leader === null ? [] : cluster.view(leader).log;
+  for (let index = before + 1; index < found; index++) {
+    const command = cluster.nCommitted(index).command ?? log[index - 1]?.command ?? null;
+    if (command !== null) return true;
+  }
+  return false;
 }
 
 /** No server has given a command to its state machine. */
@@ -88,7 +116,9 @@ export async function agreeTogether(
     const taken: Submitted[] = [];
     for (const command of commands) taken.push(...await offerTo(cluster, [leader], command));
     if (taken.length < count || taken.some(one => one.term !== term)) continue;
-    taken.forEach((one, n) => expectNext(index + n, one.index, commands[n]!));
+    for (const [n, one] of taken.entries()) {
+      expectNext(cluster, {before: index + n, found: one.index}, commands[n]!);
+    }
     if (await areAllApplied(cluster, {commands, first: index + 1, term})) return;
   }
   throw new LabFailure({

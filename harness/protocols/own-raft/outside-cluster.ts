@@ -122,6 +122,11 @@ export class OutsideCluster extends TimedCluster {
     });
   }
 
+  /** No candidacy shows from outside, and term-rules.ts has already judged each new leader. */
+  protected override hasWon(): boolean {
+    return true;
+  }
+
   protected override explainNoLeader(servers: readonly ServerId[]): Explanation {
     const why = {
       source: '§5.2, §5.6',

@@ -103,7 +103,10 @@ export const HANDLER_RULES = {
   'own-network-carries-raft': {
     title: 'The student\'s network fails when it carries Raft\'s messages',
     harm: 'data',
-    cases: [{form: /^threw /, harm: 'progress', when: 'the network throws an error'}],
+    cases: [
+      {form: /^threw /, harm: 'progress', when: 'the network throws an error'},
+      {form: /^never rests$/, harm: 'progress', when: 'the messages never end'},
+    ],
   },
   'refuses-an-earlier-leader': {
     title: 'A follower accepts AppendEntries from an earlier term',

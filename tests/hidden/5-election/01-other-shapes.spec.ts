@@ -5,6 +5,7 @@
  */
 import {hiddenLab, scenario, section, seedsUpTo} from '../../../harness/scenario';
 import type {ScenarioOptions} from '../../../harness/scenario';
+import {REPLICATED, STANDS} from '../../5-election/because';
 import {calmPhase, cruelPhase, FAULTS} from '../../5-election/random-world';
 
 const CRUEL = {
@@ -59,6 +60,7 @@ hiddenLab(5, 'election', () => {
       cluster.isolate('S3');
       await cluster.submit('S1', 'x = 1');
       await cluster.replicateAndDeliver('S1');
+      cluster.expectCommands('S2', ['x = 1'], REPLICATED);
       for (let election = 0; election < 12; election++) await cluster.startElection('S3');
       cluster.heal();
       await cluster.startElection('S3');
@@ -103,7 +105,9 @@ hiddenLab(5, 'election', () => {
       cluster.isolate('S5');
       await cluster.submit('S1', 'kept');
       await cluster.replicateAndDeliver('S1');
+      for (const server of ['S2', 'S3', 'S4']) cluster.expectCommands(server, ['kept'], REPLICATED);
       for (let election = 0; election < 120; election++) await cluster.startElection('S5');
+      cluster.expectTerm('S5', 121, STANDS);
       cluster.heal();
       await cluster.replicateAndDeliver('S1');
       await cluster.startElection('S5');

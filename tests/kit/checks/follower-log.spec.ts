@@ -226,17 +226,29 @@ describe('a vote', () => {
 });
 
 describe('a later term', () => {
-  it('is entered by whoever hears of it in an AppendEntries', () => {
+  it('may be dropped whole, or refused in the old term', () => {
     const story = history().at(10).leads('S1', {votesOf: ['S2']})
       .leads('S3', {votesOf: ['S2'], term: 4});
     const request = story.appendEntries('S3');
+    const refusal = send('S3', {
+      type: 'AppendEntriesResults', term: 1, success: false, prevLogIndex: 0,
+    });
+    story.does('S3', send('S1', request)).handles('S1', 'S3', request);
+    story.handles('S1', 'S3', request, refusal);
+  });
+
+  it('is entered by whoever stores its entries', () => {
+    const story = history().at(10).leads('S3', {votesOf: ['S2'], term: 4}).appends('S3', 'x');
+    const request = story.appendEntries('S3');
     story.does('S3', send('S1', request)).at(20);
-    expectFailure(() => story.handles('S1', 'S3', request), {
+    const stores = changed({}, suffix(1, request.entries));
+    expectFailure(() => story.handles('S1', 'S3', request, stores), {
       kind: 'contract',
-      claim: 'S1 heard of the later term 4 from S3 but is still a leader of term 1 — a server ' +
-        'that learns of a later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a follower of term 0, and it ' +
+        'changed its log for S3 — a server must first become a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a leader of term 1, t=20ms',
+        'S3: sent AppendEntries of term 4',
+        'S1: changed its log for S3, and is a follower of term 0, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });
@@ -249,10 +261,11 @@ describe('a later term', () => {
     story.does('S3', send('S1', request)).at(20);
     expectFailure(() => story.handles('S1', 'S3', request, changed({currentTerm: 4})), {
       kind: 'contract',
-      claim: 'S1 heard of the later term 4 from S3 but is still a leader of term 4 — a server ' +
-        'that learns of a later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a leader of term 4, and it ' +
+        'took that term without an election — a server must first become a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a leader of term 4, t=20ms',
+        'S3: sent AppendEntries of term 4',
+        'S1: took that term without an election, and is a leader of term 4, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });
@@ -267,10 +280,11 @@ describe('a later term', () => {
     });
     expectFailure(() => story.handles('S1', 'S3', request, answer), {
       kind: 'contract',
-      claim: 'S1 heard of the later term 4 from S3 but is still a follower of term 0 — a server ' +
-        'that learns of a later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a follower of term 0, and it ' +
+        'answered with a success — a server must first become a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a follower of term 0, t=20ms',
+        'S3: sent AppendEntries of term 4',
+        'S1: answered with a success, and is a follower of term 0, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });

@@ -9,6 +9,7 @@ import {RaftWatch} from '../../../harness/protocols/raft/cluster/raft-watch';
 import type {ReportedState} from '../../../harness/protocols/raft/cluster/server-view';
 import type {Host} from '../../../harness/host/box';
 import {SETTINGS} from '../../../harness/protocols/raft/options';
+import {protectedBy} from '../../../harness/scenario/protection';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import {CALM} from '../../../harness/world/network';
 import {World} from '../../../harness/world/world';
@@ -33,8 +34,13 @@ class Stage {
       this.watch.input(id, {
         kind: 'boot', nowMs: 0, servers: IDS, settings: '{}', seed: 1, incarnation: 0, disk: [],
       });
-      this.watch.effect(id, {kind: 'changed', fields: JSON.stringify(states[n] ?? {}), log: null});
+      this.reports(id, states[n] ?? {});
     });
+  }
+
+  reports(id: string, state: Partial<ReportedState>): this {
+    this.watch.effect(id, {kind: 'changed', fields: JSON.stringify(state), log: null});
+    return this;
   }
 
   applies(id: string, command: string): this {
@@ -51,6 +57,16 @@ async function claimOf(act: () => unknown): Promise<string> {
     await act();
   } catch (error) {
     if (error instanceof LabFailure) return error.parts.claim;
+    throw error;
+  }
+  return 'nothing failed';
+}
+
+function harmOf(act: () => void): string {
+  try {
+    act();
+  } catch (error) {
+    if (error instanceof LabFailure) return protectedBy(error.parts);
     throw error;
   }
   return 'nothing failed';
@@ -115,6 +131,19 @@ describe('the checks of the Go labs', () => {
     expect(await claimOf(() => cluster.checkNoLeader())).to.match(/^S2 is leader of term 4 — /);
     cluster.isolate('S2');
     expect(await claimOf(() => cluster.checkNoLeader())).to.equal('nothing failed');
+  });
+
+  it('only a leader that has not won its term, or a forgotten vote, harms data', () => {
+    const stage = new Stage(leader(4), {role: 'candidate', currentTerm: 3, votedFor: 'S2'});
+    const {cluster} = stage.reports('S2', leader(3));
+    expect(harmOf(() => cluster.checkNoLeader())).to.equal('data');
+    expect(harmOf(() => cluster.expectRole('S1', 'follower'))).to.equal('data');
+    expect(harmOf(() => cluster.checkNoLeader({among: ['S2']}))).to.equal('progress');
+    expect(harmOf(() => cluster.expectRole('S2', 'follower'))).to.equal('progress');
+
+    stage.reports('S2', {votedFor: null});
+    expect(harmOf(() => cluster.expectVotedFor('S2', 'S2'))).to.equal('data');
+    expect(harmOf(() => cluster.expectVotedFor('S3', 'S2'))).to.equal('progress');
   });
 
   it('nCommitted counts who applied an index, and refuses two commands there', async () => {

@@ -20,7 +20,7 @@ export class Handling {
   arrived: Handled | null = null;
   /** Whether a message is being handled that no server sent. */
   isTestAtWork = false;
-  /** Whether a timer of the server's own is what is being handled. */
+  /** True during a timer of the server's own, and during a test's call that stands in for one. */
   isTimer = false;
   /** By sender and receiver, the marks of all messages that were sent. */
   private readonly sent = new Map<ServerId, Map<ServerId, Set<number>>>();
@@ -28,6 +28,7 @@ export class Handling {
   /** Comes before the checks that ask what is being handled. */
   readonly begin: RaftCheck = {
     fired: () => { this.isTimer = true; },
+    called: (_server, method) => { this.isTimer = method === 'startElection'; },
     sent: ({id}, to, message) => {
       this.marksOf(id, to).add(markOf(message));
     },

@@ -1,59 +1,88 @@
 /**
- * A server that learns of a later term enters it at once, and follows.
+ * A server takes nothing from a message of a later term, unless it becomes a follower in that term.
  *
  * Paper: §5.1; Figure 2, "Rules for Servers", all servers.
- * Promises: a RequestVote may be disregarded whole, as a server does that has just heard from its
- * leader (end of §6). What follows from a term that was not entered is told as this.
+ * Promises: a server may drop such a message or refuse it in its own term.
+ * This check comes before those of logs and elections, which would name a wrong cause.
  * Read next: monotonic.ts.
  */
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
+import type {RaftMessage} from '../../../raft/messages';
 import {refuse} from './failures';
 import type {Handled, Handling} from './handling';
 
 export function laterTerms(handling: Handling): RaftCheck {
-  return {
-    inputDone(server, atMs) {
-      const {now} = handling;
-      if (now === null || now.message.term <= server.state.currentTerm) return;
-      if (now.message.type !== 'RequestVote') stayed(server, now, atMs);
-    },
+  /** The server had applied this index when the message arrived. */
+  let lastApplied = 0;
+  const findLater = ({state}: ServerView): Handled | undefined => {
+    const {arrived} = handling;
+    return arrived !== null && arrived.message.term > state.currentTerm ? arrived : undefined;
   };
-}
-
-/**
- * The same, as soon as it shows. Comes before the checks of elections: a leader that only takes the
- * term of another one looks as if it had won without votes.
- */
-export function laterTermsAtOnce(handling: Handling): RaftCheck {
   return {
+    received({state}) {
+      lastApplied = state.lastApplied;
+    },
     stateChanged(server, before, atMs) {
       const {state: {role, currentTerm}} = server;
-      if (role !== 'leader' || before.role !== 'leader') return;
       const {arrived} = handling;
-      if (arrived === null || arrived.message.term <= before.currentTerm) return;
-      if (currentTerm > before.currentTerm) stayed(server, arrived, atMs);
+      if (role !== 'leader' || before.role !== 'leader' || arrived === null) return;
+      if (arrived.message.term <= before.currentTerm || currentTerm <= before.currentTerm) return;
+      stayed(server, arrived, 'took that term without an election', atMs);
+    },
+    logChanged(server, _from, removed, added, atMs) {
+      const later = findLater(server);
+      if (later?.message.type !== 'AppendEntries') return;
+      const {role, currentTerm} = server.state;
+      // A leader may append its own entries during any input.
+      const isOwn = role === 'leader' && added.every(({term}) => term === currentTerm);
+      if (isOwn && removed.length === 0) return;
+      stayed(server, later, `changed its log for ${later.from}`, atMs);
+    },
+    compacted(server, _applied, atMs) {
+      const later = findLater(server);
+      if (later?.message.type !== 'InstallSnapshot') return;
+      const index = server.state.lastIncludedIndex;
+      // A server may take its own snapshot during any input.
+      if (index !== later.message.lastIncludedIndex || index <= lastApplied) return;
+      stayed(server, later, `installed the snapshot of ${later.from}`, atMs);
     },
     sent(server, _to, message, atMs) {
-      const {arrived} = handling;
-      const {currentTerm} = server.state;
-      // An answer in the sender's own term is a RequestVote disregarded, or judged at the end.
-      if (message.term === currentTerm || arrived === null) return;
-      if (arrived.message.term > currentTerm) stayed(server, arrived, atMs);
+      const later = findLater(server);
+      if (later === undefined) return;
+      const yes = describeYes(message);
+      if (yes !== undefined) stayed(server, later, yes, atMs);
+      if (message.term <= server.state.currentTerm) return;
+      stayed(server, later, `sent a message of term ${message.term}`, atMs);
     },
   };
 }
 
-function stayed({id, state}: ServerView, {from, message}: Handled, atMs: number): never {
-  const {type, term} = message;
-  const is = `${state.role} of term ${state.currentTerm}`;
-  refuse(`${id} heard of the later term ${term} from ${from} but is still a ${is} — a server ` +
-    'that learns of a later term becomes a follower in that term.', [
+function describeYes(message: RaftMessage): string | undefined {
+  switch (message.type) {
+    case 'AppendEntriesResults':
+      return message.success ? 'answered with a success' : undefined;
+    case 'RequestVoteResults':
+      return message.voteGranted ? 'granted its vote' : undefined;
+    case 'InstallSnapshotResults':
+      return message.lastIncludedIndex > 0 ? 'confirmed the snapshot' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function stayed(
+  {id, state}: ServerView, {from, message: {type, term}}: Handled, deed: string, atMs: number,
+): never {
+  const standing = `${state.role} of term ${state.currentTerm}`;
+  refuse(`${id} heard of the later term ${term} from ${from} but is still a ${standing}, and it ` +
+    `${deed} — a server must first become a follower in that term.`, [
     {who: from, what: `sent ${type} of term ${term}`},
-    {who: id, what: `handled it, and is a ${is}`, atMs},
+    {who: id, what: `${deed}, and is a ${standing}`, atMs},
   ], {
     rule: 'enters-later-terms', form: state.role, source: '§5.1; Figure 2, "Rules for Servers"',
-    text: 'Terms show which server is behind. A leader that does not step down goes on ' +
-      'leading, although another one may have been elected since.',
+    text: 'A server that stays in its old term still obeys the old leader, which can overwrite ' +
+      'what it has just stored or confirmed. A leader that only takes the new term leads it ' +
+      'without a single vote.',
   });
 }

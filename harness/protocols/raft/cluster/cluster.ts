@@ -20,7 +20,9 @@ import type {ClusterParts} from './cluster-parts';
 import {Doings} from './doings';
 import {expectElected, expectHeld, expectSameLog} from './expectations';
 import type {Because} from './expectations';
-import {committedAt, expectNoLeader, latestLeader, leaderOf, termOf} from './go-checks';
+import {
+  committedAt, latestLeader, leaderOf, refuseRightfulLeader, refuseUnelectedLeader, termOf,
+} from './go-checks';
 import type {Among, Committed} from './go-checks';
 import {written} from '../../../cluster/message-pattern';
 import type {SentMessage} from '../../../cluster/message-pattern';
@@ -28,6 +30,7 @@ import type {RaftWatch} from './raft-watch';
 import {callServer} from './server-calls';
 import {drawLog, roleAndTerm} from './server-view';
 import type {ServerView} from './server-view';
+import {Standings} from './standings';
 import {expectTrueReports} from './true-reports';
 
 export type {Because} from './expectations';
@@ -50,6 +53,7 @@ export class Cluster extends Boxes<RaftMessage> {
   /** Servers in whose name the test has spoken: what they hold themselves says nothing. */
   readonly playedByTest = new Set<ServerId>();
   protected readonly doings = new Doings();
+  private readonly standings: Standings;
   private readonly watch: RaftWatch;
 
   constructor(parts: ClusterParts) {
@@ -57,7 +61,8 @@ export class Cluster extends Boxes<RaftMessage> {
     super(world, servers);
     this.watch = watch;
     this.settings = settings;
-    watch.add(this.doings);
+    this.standings = new Standings(servers);
+    watch.add(this.doings, this.standings);
     for (const server of servers) {
       world.add(parts.specOf(server), servers, diskOf(initial[server]));
       const clock = initial[server]?.clock;
@@ -239,7 +244,21 @@ export class Cluster extends Boxes<RaftMessage> {
 
   /** No connected server takes itself for a leader, at this instant. */
   checkNoLeader({among}: Among = {}): void {
-    expectNoLeader(this.viewsOf(among), this.nowMs);
+    const leaders = this.viewsOf(among).filter(({state}) => state.role === 'leader');
+    const unelected = leaders.find(({id}) => !this.hasWon(id));
+    if (unelected !== undefined) refuseUnelectedLeader(unelected, this.nowMs);
+    if (leaders[0] !== undefined) refuseRightfulLeader(leaders[0], this.watch.views, this.nowMs);
+  }
+
+  /** Whether a leader has come by its term according to the rules. */
+  protected hasWon(leader: ServerId): boolean {
+    return this.standings.hasWon(this.view(leader));
+  }
+
+  /** Whether a value that a test does not expect is nevertheless one that a server may have. */
+  private isRightful(server: ServerId, what: string, found: unknown): boolean {
+    if (what === 'role' && found === 'leader') return this.hasWon(server);
+    return what === 'votedFor' && found === null && !this.standings.hasVoted(this.view(server));
   }
 
   /** How many servers applied `index` since they booted, crashed ones too, and what it is. */
@@ -294,7 +313,8 @@ export class Cluster extends Boxes<RaftMessage> {
   expectSame(
     server: ServerId, what: string, found: unknown, wanted: unknown, because?: Because,
   ): void {
-    expectHeld({server, what, found, wanted}, this.nowMs, because);
+    const isRightful = this.isRightful(server, what, found);
+    expectHeld({server, what, found, wanted, isRightful}, this.nowMs, because);
   }
 
   /** A value that the test has seen before must be the same now. @throws LabFailure 'contract' */
@@ -302,7 +322,9 @@ export class Cluster extends Boxes<RaftMessage> {
     server: ServerId, what: string,
     {before, now}: {readonly before: unknown; readonly now: unknown}, because?: Because,
   ): void {
-    expectHeld({server, what, found: now, wanted: before, isEarlier: true}, this.nowMs, because);
+    const isRightful = this.isRightful(server, what, now);
+    const held = {server, what, found: now, wanted: before, isEarlier: true, isRightful};
+    expectHeld(held, this.nowMs, because);
   }
 
   /** Each server's state must be what it has reported. Every run ends with this check. */

@@ -28,20 +28,23 @@ interface Held {
   readonly wanted: unknown;
   /** `wanted` is the server's own earlier value, which need not have been right. */
   readonly isEarlier?: boolean;
+  /** True for a leader that has won its term, and for a missing vote that was never given. */
+  readonly isRightful?: boolean;
   /** These replace the usual texts, if the caller knows how the value came about. */
   readonly story?: Pick<FailureParts, 'claim' | 'facts'>;
 }
 
 /** Compares as JSON. @throws LabFailure 'contract' */
 export function expectHeld(
-  {server, what, found, wanted, isEarlier, story}: Held, atMs: number,
+  {server, what, found, wanted, isEarlier, isRightful, story}: Held, atMs: number,
   because: Because | undefined,
 ): void {
   if (isSameJson(found, wanted)) return;
   const {functions, ...why} = because ?? {};
   throw new LabFailure({
     kind: 'contract', rule: 'holds-what-it-must', field: what,
-    found: patternOf(`${what} ${show(found)}`), form: patternOf(show(wanted)),
+    found: patternOf(`${what} ${show(found)}${isRightful === true ? ' by right' : ''}`),
+    form: patternOf(show(wanted)),
     claim: isEarlier === true
       ? `${server} changed ${what} from ${show(wanted)} to ${show(found)} — it must not change ` +
         'here.'

@@ -59,14 +59,38 @@ export function termOf(views: readonly ServerView[], atMs: number): number {
   });
 }
 
-/** @throws LabFailure if a server takes itself for a leader. */
-export function expectNoLeader(views: readonly ServerView[], atMs: number): void {
-  const leader = views.find(({state}) => state.role === 'leader');
-  if (leader === undefined) return;
+/** Fails a leader that has won its term by the rules, where a test expects no leader. */
+export function refuseRightfulLeader(
+  leader: ServerView, views: readonly ServerView[], atMs: number,
+): never {
+  const later = views.find(({state}) => state.currentTerm > leader.state.currentTerm);
+  const claim = later === undefined
+    ? `${leader.id} is ${roleAndTerm(leader)} — it has won that term, but the test expects no ` +
+      'leader at this point.'
+    : `${leader.id} is still ${roleAndTerm(leader)}, though ${later.id} has reached term ` +
+      `${later.state.currentTerm} — by now it should have heard of a later term and stepped down.`;
+  throw new LabFailure({
+    kind: 'contract', rule: 'leadership-ends-in-time', claim,
+    form: later === undefined ? 'latest term' : 'earlier term',
+    facts: views.map(view => termFact(view, atMs)),
+    why: {
+      source: '§5.1',
+      text: 'A leader steps down as soon as a request or an answer shows it a later term. Until ' +
+        'then, clients may wait for a leader that can commit nothing.',
+    },
+    hint: later === undefined
+      ? 'Which earlier step should have ended this leadership, or prevented it?'
+      : `Did a message of a later term reach ${leader.id}? If so, what did your code do with it? ` +
+        'If not, why did nobody send one?',
+  });
+}
+
+/** Fails a leader that has not won its term, where a test expects no leader. */
+export function refuseUnelectedLeader(leader: ServerView, atMs: number): never {
   throw new LabFailure({
     kind: 'contract', rule: 'no-leader-without-a-majority', found: 'is leader',
-    claim: `${leader.id} is ${roleAndTerm(leader)} — no server can have the votes of a majority ` +
-      'here.',
+    claim: `${leader.id} is ${roleAndTerm(leader)} — it has not won that term as a candidate ` +
+      'since it last started.',
     facts: [termFact(leader, atMs)],
     why: {
       source: '§5.2',

@@ -30,6 +30,8 @@ export interface RaftCheck {
   received?(server: ServerView, from: ServerId, message: RaftMessage, atMs: number): void;
   /** A timer of its own is about to fire. */
   fired?(server: ServerView, atMs: number): void;
+  /** A test's call, such as 'startElection', is about to be handled. */
+  called?(server: ServerView, method: string): void;
   applied?(server: ServerView, applied: Applied): void;
   /** A snapshot was given to its state machine; `data` is JSON text. */
   restored?(server: ServerView, index: number, data: WireText, atMs: number): void;
@@ -54,7 +56,7 @@ export interface RaftCheck {
 const EVENTS: Readonly<Record<keyof RaftCheck, true>> = {
   stateChanged: true, logChanged: true, sent: true, received: true, fired: true, applied: true,
   restored: true, compacted: true, appended: true, synced: true, rewritten: true, inputDone: true,
-  crashed: true, booted: true,
+  crashed: true, booted: true, called: true,
 };
 
 /** In lab 13 the log names the voters, and servers have messages that the checks do not know. */
@@ -134,6 +136,8 @@ export class RaftWatch implements Observer {
       const {from} = input;
       const message = this.messages.read(input.message);
       for (const check of this.checks.by.received) check.received(server, from, message, atMs);
+    } else if (input.kind === 'call') {
+      for (const check of this.checks.by.called) check.called(server, input.method);
     }
   }
 

@@ -167,12 +167,16 @@ export class ReadWatch implements RaftCheck {
 
   private unconfirmed(asked: Asked, server: ServerId, followers: readonly ServerId[]): never {
     const who = followers.length === 0 ? 'nobody' : `only ${followers.join(' ')}`;
-    const counting = 2 * (followers.length + 1) === this.servers.length ? EXACTLY_HALF
-      : 'How many different servers must answer that round?';
+    const isHalf = 2 * (followers.length + 1) === this.servers.length;
+    const counting = isHalf ? EXACTLY_HALF : 'How many different servers must answer that round?';
+    // Every majority of a fixed cluster has a server of that half, so no later leader exists.
+    const {state, voters} = this.view(server);
+    const isSafe = isHalf && state.role === 'leader' && voters === undefined;
+    const form = followers.length === 0 ? 'nobody' : 'too few';
     throw new LabFailure({
       kind: 'contract',
       rule: 'reads-are-confirmed-by-a-majority',
-      form: followers.length === 0 ? 'nobody' : 'too few',
+      form: isSafe ? 'half' : form,
       claim: `${server} allowed a read, but ${who} had responded since the read arrived — more ` +
         `than half of ${electorate(this.view(server).voters, this.servers.length)} must first ` +
         'confirm that it leads, itself included.',

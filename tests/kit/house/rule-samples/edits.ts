@@ -22,6 +22,10 @@ export const SAMPLE_EDITS: Readonly<Partial<Record<KitRuleId, SampleEdit>>> = {
     replace: 'if (state.promised > 0) return {type: \'Refused\', ballot, promised: ' +
       'state.promised};\n  promise(',
   },
+  'followers-stay-followers': {
+    lab: 6, scenario: 'read-follower', file: 'timing.ts',
+    find: '() => this.onHeartbeat(), this', replace: '() => undefined, this',
+  },
   'accepts-from-the-beginning': {
     lab: 3, scenario: 'receiver-1', file: 'replication.ts',
     find: 'if (state.log.appendEntries(prevLogIndex,',

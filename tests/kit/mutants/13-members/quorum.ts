@@ -18,7 +18,7 @@ export const mutants = mutantsOf(13, 'members/quorum.ts', {
     harms: 'data',
     edits: [[COUNTS, '2 * named.size > voters.length']],
     caughtBy: ['spare-copies', 'spare-votes', 'spare-reads'],
-    says: /1 of 3 voters|has role leader — it must be candidate|allowed a read, but only S4/,
+    says: /1 of 3 voters|leads term 1 with votes from only|allowed a read, but only S4/,
     golden: true,
   },
   'Q-half-is-enough': {
@@ -47,21 +47,21 @@ export const mutants = mutantsOf(13, 'members/quorum.ts', {
     harms: 'data',
     edits: [[WINS, 'state.votesGranted.size > server.servers.length / 2']],
     caughtBy: ['spare-votes', 'two-of-three'],
-    says: /has role leader — it must be candidate|No leader among/,
+    says: /leads term 1 with votes from only|No leader among/,
   },
   'Q-counts-refusals': {
     mistake: 'counts a refusal as a vote',
     harms: 'data',
     edits: [['  if (!results.voteGranted) return;\n', '']],
     caughtBy: ['false-votes'],
-    says: /S1 has role leader — it must be candidate/,
+    says: /S1 leads term 2 with votes from only/,
   },
   'Q-counts-old-votes': {
     mistake: 'counts a vote of an earlier term',
     harms: 'data',
     edits: [[' || results.term !== state.currentTerm', '']],
     caughtBy: ['false-votes'],
-    says: /S1 has role leader — it must be candidate/,
+    says: /S1 leads term 2 with votes from only/,
   },
   'Q-misses-later-term': {
     mistake: 'does not look at the term of a refused vote',

@@ -28,7 +28,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     harms: 'progress',
     edits: [['if (follower === self) continue;', 'if (follower === self) break;']],
     caughtBy: ['results-4'],
-    says: /matchIndex is wrong/,
+    says: /^S2 has log \(terms\) 1 — it must be 1 /,
   },
   'starts-at-the-last-entry': {
     mistake: 'begins with nextIndex at its last entry, not after it',
@@ -216,7 +216,7 @@ export function appendEntriesFor(`],
   },
   'heartbeats-only-when-done': {
     mistake: 'sends entries only of its own term',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['entries: log.entriesFrom(firstIndex),',
        'entries: log.entriesFrom(firstIndex).filter(entry => entry.term === currentTerm),'],

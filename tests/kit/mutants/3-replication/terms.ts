@@ -68,7 +68,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'counts-terms-up': {
     mistake: 'enters the next term instead of the one it heard of',
-    harms: 'progress',
+    harms: 'data',
     edits: [['state.currentTerm = term;', 'state.currentTerm++;']],
     caughtBy: ['hint-given-3'],
     says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,

@@ -235,7 +235,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'remembers-refused': {
     mistake: 'Remembers the candidate that asked, also when it refuses.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       [`
   if (voteGranted) {

@@ -65,7 +65,7 @@ export function becomeCandidate(`],
   },
   'vote-lost-in-a-crash': {
     mistake: 'Keeps in the state only that it voted for itself; other votes live in a variable.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['export function becomeCandidate(', `
 const votes = new Map<number, ServerId>();

@@ -5,14 +5,14 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   // observeTerm
   'leader-stays-on-later-term': {
     mistake: 'A leader does not step down for a later term.',
-    harms: 'data',
+    harms: 'progress',
     edits: [
       ['  if (term > server.state.currentTerm) becomeFollower(server, term);',
        '  if (term > server.state.currentTerm && server.state.role !== \'leader\') ' +
         'becomeFollower(server, term);'],
     ],
     caughtBy: ['old-log', 'count-22'],
-    says: /no server can have the votes|must be a follower/,
+    says: /is still leader of term 1, though|must be a follower/,
   },
 
   // becomeFollower

@@ -37,7 +37,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'no-op-once': {
     mistake: 'Appends the entry that does nothing only the first time it leads.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['    this.firstIndexOfTerm = this.server.append(null);',
        '    if (this.firstIndexOfTerm === 0) this.firstIndexOfTerm = this.server.append(null);'],

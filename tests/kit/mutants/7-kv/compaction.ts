@@ -236,7 +236,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     mistake: 'Does not step down when results carry a later term.',
     harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
-    caughtBy: ['results-of-a-later-term-depose-the', 'random-snapshots-five'],
+    caughtBy: ['results-of-a-later-term-depose-the'],
     says: /has role leader — it must be follower|still a leader of term/,
   },
   'b-results-of-any-term': {

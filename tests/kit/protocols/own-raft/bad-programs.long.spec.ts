@@ -106,7 +106,7 @@ describe('a program', () => {
 
   it('may write anything to standard error, which goes into the trace', async () => {
     const failure = await failureOf('logs', true);
-    expect(failure?.parts.rule).to.equal('no-leader-without-a-majority');
+    expect(failure?.parts.rule).to.equal('leadership-ends-in-time');
     const logs = failure?.trace.steps.filter(step => step.kind === 'effect' &&
       step.effect.kind === 'log' && step.effect.line.startsWith('real time'));
     expect(logs?.map(({atMs}) => atMs)).to.deep.equal([5, 15]);

@@ -83,5 +83,31 @@ export const cases: Cases = {
       edits: [['currentTerm) becomeF', 'currentTerm && server.state.role !== "leader") becomeF']],
     },
   },
-  samples: [],
+  samples: [
+    {
+      variant: 'handleRequestVote drops always',
+      unit: '5', test: 'vote-and-crash', wasMarkedBy: 'holds-what-it-must',
+      says: /^S3 has votedFor null — it must be S1/,
+    },
+    {
+      variant: 'becomeCandidate waits after a vote',
+      unit: '5', test: 'fresh-votes', wasMarkedBy: 'holds-what-it-must',
+      says: /^S1 has currentTerm 1 — it must be 2/,
+    },
+    {
+      variant: 'handleRequestVote drops with a known leader',
+      unit: '5', test: 'old-log', wasMarkedBy: 'no-leader-without-a-majority',
+      says: /^S1 is still leader of term 1, though S\d has reached term/,
+    },
+    {
+      variant: 'becomeCandidate waits always',
+      unit: '5', test: 'rival-1', wasMarkedBy: 'keeps-its-vote-for-itself',
+      says: /^S1 has currentTerm 3 — it must be 4/,
+    },
+    {
+      variant: 'a candidate claims one entry less',
+      unit: '5', test: 'candidate-2', wasMarkedBy: 'names-its-last-entry',
+      says: /with last=2\/2, but its last entry is 3\/2/,
+    },
+  ],
 };

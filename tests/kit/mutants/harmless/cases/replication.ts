@@ -89,6 +89,10 @@ export const cases: Cases = {
       units: ['3', '4'], file: 'replication.ts',
       edits: [['log.entriesFrom(firstIndex),', '[],']],
     },
+    'nextIndex moves one too far': {
+      units: ['3'], file: 'replication.ts',
+      edits: [['results.matchIndex + 1);', 'results.matchIndex + 2);']],
+    },
     'a leader keeps its commitIndex to itself': {
       units: ['4'], file: 'replication.ts',
       edits: [['leaderCommit: commitIndex,', 'leaderCommit: 0,']],
@@ -104,8 +108,30 @@ export const cases: Cases = {
   },
   samples: [
     {
-      variant: 'receiveAppendEntriesResults drops in an earlier term', unit: '3', test: 'results-2',
-      wasMarkedBy: 'true-match-index',
+      variant: 'receiveAppendEntriesResults drops unless leader',
+      unit: '3', test: 'many-leaders', wasMarkedBy: 'enters-later-terms',
+    },
+    {
+      variant: 'receiveAppendEntriesResults drops in a later term',
+      unit: '4', test: 'replaced', wasMarkedBy: 'enters-later-terms',
+    },
+    {
+      variant: 'a follower refuses for entries',
+      unit: '3', test: 'results-3', wasMarkedBy: 'true-match-index',
+      says: /^S2 has log \(terms\) .* — it must be/,
+    },
+    {
+      variant: 'matchIndex starts at -1',
+      unit: '3', test: 'a-command-reaches-every-follower', wasMarkedBy: 'true-match-index',
+    },
+    {
+      variant: 'nextIndex moves one too far',
+      unit: '3', test: 'one-leader', wasMarkedBy: 'names-the-previous-entry',
+      says: /but its log ends at index/,
+    },
+    {
+      variant: 'a leader commits one entry at a time',
+      unit: '4', test: 'own-term-4', wasMarkedBy: 'counts-its-own-term',
     },
   ],
 };

@@ -72,5 +72,21 @@ export const cases: Cases = {
       edits: [['    for (const {allow} of waiting) allow(false);\n', '']],
     },
   },
-  samples: [],
+  samples: [
+    {
+      variant: 'a leader sends no periodic heartbeats',
+      unit: '6', test: 're-election', wasMarkedBy: 'no-leader-without-a-majority',
+      says: /is still leader of term \d+, though/,
+    },
+    {
+      variant: 'a leader sends no periodic heartbeats',
+      unit: '6', test: 'basic-agree', wasMarkedBy: 'commands-follow-each-other',
+      says: /^The command \d+ took index/,
+    },
+    {
+      variant: 'a leader sends no periodic heartbeats',
+      unit: '6', test: 'read-follower', wasMarkedBy: 'only-leaders-allow-reads',
+      says: /was elected in term \d+, and allowed a read/,
+    },
+  ],
 };
