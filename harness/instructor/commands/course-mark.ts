@@ -75,6 +75,7 @@ export function markFromSheet(
   const act = cells.length === 0 ? undefined
     : changes.toAct({lab, sheet: {id: sheet.sheet, source, location, copy, cells}});
   const grades = change.record(act);
+  const news = compared.isOnlyRepeated && confirmed.length === 0 ? undefined : act;
   const lines = [
     ...sheet.notes,
     ...notesOnUnread(sheet),
@@ -82,13 +83,13 @@ export function markFromSheet(
     ...naming('Confirmed', confirmed.map(entry => describeMark(before, entry))),
     ...warnings,
     ...warnOfLostSigns(compared, before),
-    ...act === undefined ? [] : [...notesOnDisputes(grades, act), ...notesOnMarking(grades, act)],
-    ...act === undefined ? notesOnWorkbooks(file) : notesOnExcess(grades),
+    ...news ? [...notesOnDisputes(grades, news), ...notesOnMarking(grades, news)] : [],
+    ...news ? notesOnExcess(grades) : notesOnWorkbooks(file),
     ...findUnmarked(grades).map(({text}) => text),
   ];
   for (const line of lines) change.say(line);
-  const summary = act === undefined ? `Nothing is new in ${source}` : actInWords(act);
-  change.finish(grades, `${summary}.`, act && scopeOfCells(changed, sheet));
+  const summary = news ? actInWords(news) : `Nothing is new in ${source}`;
+  change.finish(grades, `${summary}.`, news && scopeOfCells(changed, sheet));
 }
 
 function notesOnDisputes(grades: ClassGrades, {id}: ActLine): readonly string[] {

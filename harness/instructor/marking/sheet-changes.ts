@@ -30,6 +30,8 @@ export interface SheetChanges {
   readonly changed: readonly ComparedCell[];
   /** The values from another copy. They are recorded as this file's starting points. */
   readonly repeated: readonly ComparedCell[];
+  /** True if the file has only such values. They are recorded, and open no dispute. */
+  readonly isOnlyRepeated: boolean;
   /** The "keep" cells that any copy has given. */
   readonly earlierKeeps: readonly EarlierCell[];
   /** The cells that this file has given, and those that it has taken over from other copies. */
@@ -86,9 +88,11 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   ]);
   const seen = given.filter(cell => cell.file.copy === copy || takenOver.has(cell));
   const describe = (cell: ComparedCell): string => describeGiven(grades, cell, copy);
+  const isOnlyRepeated = changed.length === 0 && !isColleagues;
   return {
-    changed,
-    repeated: changed.length > 0 || isColleagues ? repeated : [],
+    changed, isOnlyRepeated,
+    // Without a record, a refused value would pass for an edit once the file has gained others.
+    repeated: !isOnlyRepeated || repeated.some(isRefusedValue) ? repeated : [],
     earlierKeeps: given.filter(({cell}) => cell === KEEP),
     seenBySubject: groupedBy(seen, ({subject}) => subject),
     ambiguous: isAmbiguous && !isAnswered ? lacking.map(describe) : [],
@@ -167,6 +171,11 @@ function losesText(cell: ComparedCell, copy: string | undefined): boolean {
 function describeGiven(grades: ClassGrades, cell: ComparedCell, copy: string | undefined): string {
   const {value} = findLastGiven(cell, copy)!;
   return `${describeCell(grades, cell)}: ${quoteCell(cell.cell, value)}`;
+}
+
+/** An old comment needs no record, because sheet-edits.ts knows it by its text. */
+function isRefusedValue(cell: ComparedCell): boolean {
+  return cell.cell !== 'comment' && !isCurrentValue(cell);
 }
 
 function noteOnRepeat(cell: ComparedCell, grades: ClassGrades): string | undefined {

@@ -68,13 +68,24 @@ export function findEarlierFile(
 
   const {copy} = best;
   const edited = cells.filter(cell => !isStartingValue(cell, copy));
-  const lacking = edited.filter(cell => isAsWritten(cell) && !isCurrentValue(cell));
+  const lacking = edited
+    .filter(cell => isAsWritten(cell) && !isCurrentValue(cell))
+    .filter(cell => !isRefilledReason(cell, copy, edited));
   const replaced = edited
     .filter(cell => !isAsWritten(cell) && !isCurrentValue(cell) && !isNewInCopy(cell, copy));
   const editedRows = new Set(edited.map(({row}) => row));
   const isTied = best.keptCount === next?.keptCount;
   const isAmbiguous = lacking.length > 0 && (editedRows.size > 1 || isTied);
   return {copy, lacking, replaced, isAmbiguous};
+}
+
+/** An emptied adjustment may get other points, and the same reason that the sheet showed. */
+function isRefilledReason(
+  cell: ComparedCell, copy: string, edited: readonly ComparedCell[],
+): boolean {
+  if (cell.cell !== 'reason' || findLastGiven(cell, copy)!.value !== '') return false;
+  return edited.some(other =>
+    other.subject === cell.subject && other.cell === 'adjustment' && !isAsWritten(other));
 }
 
 function countKeptEdits(cells: readonly ComparedCell[], copy: string): number {

@@ -74,7 +74,7 @@ export class SheetEdits {
     const {parts = [], seen: standing = []} = first.entries[0] ?? {};
     const isRepeat = edited.length === 0;
     const isCorrected = !cells.every(isCurrentValue) && seen.some(id => !standing.includes(id));
-    if (isRepeat && !isCorrected) return [];
+    if (isRepeat && (!isCorrected || this.compared.isOnlyRepeated)) return [];
 
     const onTop = parts.filter(({isAdded, id}) => isAdded && !seen.includes(id));
     if (onTop.length > 0) {

@@ -11,7 +11,7 @@ import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {CELLS, CopiesModel, countRows, isEdited, STUDENTS} from './copies-model';
 import type {Cell, GivenFile, Values, WrittenSheet} from './copies-model';
-import {randomRuns, SEED} from './random-runs';
+import {randomRuns, redrawTerm, SEED} from './random-runs';
 import {idOf, NAMES, printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {makeGradedTrial, readReviews, REASON, REVIEW, TrialSheet} from './trial-sheet';
@@ -177,25 +177,41 @@ class MarkedLab {
   }
 }
 
+const anyTerm = fc.tuple(steps, fc.boolean());
+
+async function markTerm(
+  [markings, isOfLab]: Drawn<typeof anyTerm>, events = new Set<string>(),
+): Promise<void> {
+  const review = {points: 5, title: 'Code review', ...isOfLab ? {lab: 1} : {}};
+  const trial = await makeGradedTrial({columns: {review}});
+  try {
+    trial.handIn('pair/s102+s103', 10, {version: 'together'});
+    await trial.grade(1, 'pair');
+    const lab = new MarkedLab(trial, new CopiesModel(), events);
+    await lab.handOutSheet();
+    for (const step of markings) await lab.mark(step);
+  } finally {
+    trial.remove();
+  }
+}
+
 describe('any copies of a sheet', () => {
+  beforeEach(() => void tickOnEachLook());
   afterEach(() => sinon.restore());
 
   it('lose no mark to a guess', async () => {
-    tickOnEachLook();
     const events = new Set<string>();
-    await fc.assert(fc.asyncProperty(steps, fc.boolean(), async (drawn, isOfLab) => {
-      const review = {points: 5, title: 'Code review', ...isOfLab ? {lab: 1} : {}};
-      const trial = await makeGradedTrial({columns: {review}});
-      try {
-        trial.handIn('pair/s102+s103', 10, {version: 'together'});
-        await trial.grade(1, 'pair');
-        const lab = new MarkedLab(trial, new CopiesModel(), events);
-        await lab.handOutSheet();
-        for (const step of drawn) await lab.mark(step);
-      } finally {
-        trial.remove();
-      }
-    }), {...randomRuns({usual: 3, full: 300}), seed: SEED});
+    await fc.assert(fc.asyncProperty(anyTerm, term => markTerm(term, events)),
+      {...randomRuns({usual: 3, full: 300}), seed: SEED});
     expect([...events]).to.have.members(['review', 'question', 'correction', 'kept mark']);
   });
+
+  for (const number of [24, 77]) {
+    it(`keep a refused value out in term ${number}`, () => markTerm(redrawTerm(anyTerm, number)));
+  }
+
+  for (const number of [51, 74, 186]) {
+    it(`ask nothing about a refilled cell in term ${number}`, () =>
+      markTerm(redrawTerm(anyTerm, number)));
+  }
 });

@@ -4,12 +4,24 @@
  * FULL_SIZE=1 draws many more, TERM_COUNT=50 draws that many, and TERM_SEED=2 draws other ones.
  * TERM_SHRINK=1 shrinks a failing semester, which can take minutes.
  */
-import type {Parameters} from 'fast-check';
+import {sample} from 'fast-check';
+import type {Arbitrary, Parameters} from 'fast-check';
 import {bySize} from '../full-size';
 
 type Settings = Pick<Parameters, 'numRuns' | 'unbiased' | 'includeErrorInReport' | 'endOnFailure'>;
 
-export const SEED = Number(process.env['TERM_SEED'] ?? 36);
+const USUAL_SEED = 36;
+
+export const SEED = Number(process.env['TERM_SEED'] ?? USUAL_SEED);
+
+/**
+ * Draws again a semester that once failed at full size, whatever the settings are.
+ *
+ * @param number is what fast-check printed as `path`. It holds while the arbitrary is the same.
+ */
+export function redrawTerm<Term>(arbitrary: Arbitrary<Term>, number: number): Term {
+  return sample(arbitrary, {seed: USUAL_SEED, numRuns: number + 1, unbiased: true})[number]!;
+}
 
 export function randomRuns(counts: {usual: number; full: number}): Settings {
   return {

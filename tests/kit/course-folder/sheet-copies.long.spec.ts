@@ -6,7 +6,7 @@ import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
-  gradeOfStudent, makeGradedTrial, readReviews, refusalOf, REVIEW, TrialSheet,
+  gradeOfStudent, makeGradedTrial, readReviews, REASON, refusalOf, REVIEW, TrialSheet,
 } from './trial-sheet';
 
 describe('a sheet that lacks values which it has given', () => {
@@ -101,6 +101,25 @@ describe('a sheet that lacks values which it has given', () => {
     expect(readReviews(trial)).to.include({s100: 2});
     expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 2 by .* and not 5 by/);
     expect(await (await TrialSheet.write(trial)).keep().give()).to.include('Upload');
+  });
+
+  it('never counts a value that it has refused, however the file grows', async () => {
+    const other = sheet.copyTo('kim.csv');
+    await sheet.set('s100', {[REVIEW]: '2'}).give();
+    expect(await other.give()).to.include('was given before').and.include('Nothing is new');
+    expect(statusLines(trial.open()).join()).not.to.include('Two people');
+    for (const id of ['s100', 's101', 's102', 's103', 's104']) other.set(id, {comment: 'Tidy.'});
+    await other.set('s102', {[REVIEW]: '1'}).give();
+    expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2, s102: 1});
+  });
+
+  it('asks nothing if an adjustment was emptied, and refilled with its old reason', async () => {
+    await sheet.set('s100', {adjustment: '1', [REASON]: 'Oral.'}).give();
+    const fresh = await TrialSheet.write(trial);
+    await fresh.set('s100', {adjustment: '', [REASON]: ''}).give();
+    fresh.set('s100', {adjustment: '2', [REASON]: 'Oral.'}).set('s102', {[REVIEW]: '1'});
+    expect(await fresh.give()).not.to.include('Taken back');
+    expect(gradeOfStudent(trial, 's100').adjustments![0]).to.include({points: 2, reason: 'Oral.'});
   });
 
   it('lists an old value that course adjust has corrected', async () => {
