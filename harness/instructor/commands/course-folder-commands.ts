@@ -7,6 +7,7 @@ import type {Command, Option} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
 import {addNamed} from '../../cli/star-names';
+import {WrongUse} from '../../system/wrong-use';
 import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'how your platform names files, such as "{email}_{version}_{file}"';
@@ -25,7 +26,7 @@ export function addCourseFolderCommands(program: Command): void {
     .option('--name <text>', 'the course\'s name (default: the folder\'s)')
     .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
     .option('--platform <name>', 'canvas, moodle, gradescope or other')
-    .option('--students <file>', 'the class list as CSV, such as your platform\'s export')
+    .option('--students <file>', 'the class list as CSV, such as your platform\'s export', oneList)
     .option('--due <lab=date>',
       'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
     .option('--policy <file>', 'start with the settings of this policy')
@@ -40,6 +41,12 @@ export function addCourseFolderCommands(program: Command): void {
   addMarkingCommands(course);
   addCorrectingCommands(course);
   addHistoryCommands(course);
+}
+
+/** @throws WrongUse */
+function oneList(file: string, earlier: string | undefined): string {
+  if (earlier === undefined) return file;
+  throw new WrongUse(`--students takes one list: join ${earlier} and ${file} into one file`);
 }
 
 function addReleaseCommand(course: Command): void {

@@ -93,7 +93,7 @@ function readLines(table: Table, what: string): readonly ExportLine[] {
     const student = section ? {...listed, section} : listed;
     const {line} = table.rows[row]!;
     const name = student.id ?? student.email ?? accounts[0] ?? student.name;
-    if (name === undefined || isCanvas && isCanvasOwn(student)) return;
+    if (name === undefined || isCanvas && isCanvasOwn(student) || hasTitles(table, row)) return;
     const key = student.canvasId ?? plainKey(name);
     const known = lines.get(key);
     if (!firstById.has(name)) firstById.set(name, {student, line});
@@ -115,6 +115,12 @@ function readLines(table: Table, what: string): readonly ExportLine[] {
     member, isStaff: !studentKeys.has(key),
     hasExportedSection: sections.length > 0 && member.student?.section !== undefined,
   }));
+}
+
+/** Joined lists may differ in their other columns, such as a gradebook's assignments. */
+function hasTitles(table: Table, row: number): boolean {
+  const column = table.header.findIndex(isStudentTitle);
+  return table.cell(row, column).toLowerCase() === table.header[column]!.toLowerCase();
 }
 
 function notesOnUnknownIds(table: Table, what: string): readonly string[] {

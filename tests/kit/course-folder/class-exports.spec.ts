@@ -111,6 +111,21 @@ describe('a platform\'s export as the class list', () => {
     expect(listed('section')).to.deep.equal(['Monday', undefined]);
   });
 
+  const JOINED: Readonly<Record<string, readonly string[]>> = {
+    'typed lists': ['id,name', 'a,Ann Roe', 'ID,Name,notes', 'b,Bob Poe,'],
+    'lists from Excel': ['\ufeff"id","name"', 'a,Ann Roe', '\ufeff"id","name"', 'b,Bob Poe'],
+    'exports of Canvas': [
+      'Student,ID,SIS User ID,Section,Lab 1 (91)', 'Points Possible,,,,10', 'Ann Roe,1,a,A,',
+      'Student,ID,SIS User ID,Section,Lab 1 (71)', 'Points Possible,,,,10', 'Bob Poe,2,b,B,',
+    ],
+  };
+  for (const [name, lines] of Object.entries(JOINED)) {
+    it(`makes no student of the titles between two ${name}`, () => {
+      listClass(lines);
+      expect(listed('id')).to.deep.equal(['a', 'b']);
+    });
+  }
+
   it('says so if a column looks like the ids, and has an unknown title', () => {
     listClass(['Name,Campus ID,Phone number', 'Ann Roe,0041001,555']);
     expect(trial.open().classList().notes.join()).to.include('the column "Campus ID" is not used');

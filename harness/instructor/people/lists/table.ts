@@ -2,7 +2,7 @@
  * A list that a person or a platform saved as CSV: rosters, gradebooks, worksheets.
  *
  * Read is whatever spreadsheets make of such a file: another separator, `sep=;`, a title above the
- * columns, empty rows, mixed line ends, Windows-1252, UTF-16.
+ * columns, empty rows, repeated titles, mixed line ends, Windows-1252, UTF-16.
  * Promises: what cannot be read is one line that names the cause; when it is written again, every
  * byte is as it was but those of the cells that were set.
  * Read next: titles.ts, for what columns are called; list-text.ts, for encodings.
@@ -83,7 +83,8 @@ export class Table {
     const {delimiter, rows, header} = layoutOf(saved.text, form);
     refuseGitConflict(rows, form);
     const [titles, ...others] = rows.slice(Math.max(0, header)).filter(isFilled);
-    return new Table(saved, delimiter, titles, others, notesOn(saved, rows, form.what));
+    const body = others.filter(row => !repeatsTitles(row, titles!));
+    return new Table(saved, delimiter, titles, body, notesOn(saved, rows, form.what));
   }
 
   /** The position of the column with one of these titles; -1 if there is none. */
@@ -189,6 +190,11 @@ function refuseGitConflict(rows: readonly Row[], {what}: ListForm): void {
 
 function isFilled({cells}: Row): boolean {
   return cells.some(cell => cell !== '');
+}
+
+/** Two joined files have their titles twice. */
+function repeatsTitles({cells}: Row, titles: Row): boolean {
+  return titles.cells.every((title, column) => title === (cells[column] ?? ''));
 }
 
 /** The separator that makes a header of some row; else whichever splits the most. */
