@@ -47,7 +47,7 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   if (languages.length > 0) demandChoice(options);
   const numbers = labs.map(({number}) => number);
   const keepsAll = options.lab === undefined || options.withExtras === true;
-  const own = keepsAll ? {policy, leftOut: []} : narrowToLabs(policy, numbers);
+  const own = keepsAll ? {policy, leftOut: []} : narrowToLabs(policy);
   const zip = autograderZip({
     labs: numbers, seconds: minutes * 60,
     allowUnconfined: options.allowUnconfined === true, policy: own.policy,

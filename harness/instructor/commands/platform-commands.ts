@@ -33,7 +33,7 @@ export function addPlatformCommands(program: Command): void {
     .requiredOption('--out <file>', 'the zip to write')
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
-    .option('--with-extras', 'with --lab: also count the exam, the hunt and all columns')
+    .option('--with-extras', 'with --lab: also count the exam and the hunt')
     .option('--minutes <count>', 'the time limit set on Gradescope', '10')
     .action(lazily(() =>
       require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));

@@ -32,20 +32,14 @@ export interface AssignmentPolicy {
 }
 
 /** The build narrows the policy, and the grader does not, so older zips score as before. */
-export function narrowToLabs(whole: Policy, labs: readonly number[]): AssignmentPolicy {
-  const {quiz: _quiz, hunt: _hunt, columns = {}, ...rest} = whole;
-  const own = Object.entries(columns).filter(([, {lab}]) => labs.some(number => number === lab));
-  const policy = own.length === 0 ? rest : {...rest, columns: Object.fromEntries(own)};
-  const kept = nameExtras(policy);
-  return {policy, leftOut: nameExtras(whole).filter(name => !kept.includes(name))};
+export function narrowToLabs(whole: Policy): AssignmentPolicy {
+  const {quiz: _quiz, hunt: _hunt, columns: _columns, ...policy} = whole;
+  return {policy, leftOut: nameExtras(whole)};
 }
 
-/** Names the parts that have points besides the labs: 'the exam (10 points)'. */
-export function nameExtras({quiz, hunt, columns = {}}: Policy): readonly string[] {
-  const parts = [
-    ['the exam', quiz] as const, ['the hunt', hunt] as const,
-    ...Object.entries(columns).map(([name, column]) => [`the column "${name}"`, column] as const),
-  ];
+/** Names what an autograder can score besides the labs. It has no marks for a course's columns. */
+export function nameExtras({quiz, hunt}: Policy): readonly string[] {
+  const parts = [['the exam', quiz], ['the hunt', hunt]] as const;
   return parts.flatMap(([name, part]) =>
     (part === undefined ? [] : `${name} (${counted(part.points, 'point')})`));
 }

@@ -12,20 +12,19 @@ const COURSE = {
 };
 
 describe('the policy of one assignment on Gradescope', () => {
-  it('keeps only the columns of its own labs', () => {
-    expect(narrowToLabs(COURSE, [3, 4]).policy)
-      .to.deep.equal({...DEFAULT_POLICY, columns: {design: COURSE.columns.design}});
+  it('keeps only the labs', () => {
+    expect(narrowToLabs(COURSE).policy).to.deep.equal(DEFAULT_POLICY);
   });
 
-  it('names what it has and what it leaves out', () => {
-    expect(notesOnOtherPoints(narrowToLabs(COURSE, [4]))).to.deep.equal([
-      'It also has the column "design" (2 points).',
-      'It leaves out the exam (10 points), the hunt (4 points), the column "style" (1 point), ' +
-        'the column "midterm" (20 points). To keep them, add --with-extras.',
+  it('promises no column, because an autograder has no marks', () => {
+    expect(notesOnOtherPoints(narrowToLabs(COURSE))).to.deep.equal([
+      'It leaves out the exam (10 points), the hunt (4 points). To keep them, add --with-extras.',
     ]);
+    expect(notesOnOtherPoints({policy: COURSE, leftOut: []}))
+      .to.deep.equal(['It also has the exam (10 points), the hunt (4 points).']);
   });
 
   it('says nothing if the course has only labs', () => {
-    expect(notesOnOtherPoints(narrowToLabs(DEFAULT_POLICY, [4]))).to.deep.equal([]);
+    expect(notesOnOtherPoints(narrowToLabs(DEFAULT_POLICY))).to.deep.equal([]);
   });
 });
