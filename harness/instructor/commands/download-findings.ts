@@ -19,10 +19,12 @@ import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {labsWorthPoints} from '../journal/run-line';
 import {inTime} from '../journal/telling-runs';
+import {listWorksheetActs, REPLACED_WORKSHEET, worksheetIn} from '../journal/worksheets';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
+import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {Findings} from '../reports/findings';
@@ -48,14 +50,22 @@ interface Listing {
   readonly listedAt?: string;
 }
 
-/**
- * A repeated grading may record no act. It then speaks for the one that it repeats.
- *
- * @returns the grades with the new finding.
- */
+type DownloadNotes = Pick<DownloadFinding, 'doubts' | 'warnings' | 'leftBehind' | 'listedAt'>;
+
+/** @returns the grades with the new findings. */
 export function keepDownloadFindings<Grades extends ClassGrades>(
-  {run, submissions, outFolder}: Setup, grades: Grades,
-  notes: Pick<DownloadFinding, 'doubts' | 'warnings' | 'leftBehind' | 'listedAt'>,
+  setup: Setup, graded: Grades, notes: DownloadNotes,
+): Grades {
+  const grades = keepNotes(setup, graded, notes);
+  const {run, files: {moodle}} = setup;
+  if (moodle === undefined) return grades;
+  const labs = moodle.lab === undefined ? labsWorthPoints(run) : [moodle.lab];
+  return keepWorksheetFinding(run, grades, {labs, isIgnored: worksheetIn(run.act) === undefined});
+}
+
+/** A repeated grading may record no act. It then speaks for the one that it repeats. */
+function keepNotes<Grades extends ClassGrades>(
+  {run, submissions, outFolder}: Setup, grades: Grades, notes: DownloadNotes,
 ): Grades {
   const gradings = listGradings(grades)
     .filter(({labs}) => String(labs) === String(labsWorthPoints(run)));
@@ -83,6 +93,51 @@ export function keepDoubtsAboutTests<Grades extends ClassGrades>(
   const labs = run.labs.map(({number}) => number);
   const finding = {kind: 'tests', labs, kitDigest: kitDigest(), doubts} as const;
   return withDoubts(grades, appendDoubt(run, finding));
+}
+
+/**
+ * The warning about an ignored worksheet belongs to the act whose worksheet counts instead. So it
+ * ends when that one is undone, replaced or given again.
+ */
+export function keepWorksheetFinding<Grades extends ClassGrades>(
+  place: ResultsPlace, grades: Grades,
+  {labs, isIgnored}: {readonly labs: readonly number[]; readonly isIgnored: boolean},
+): Grades {
+  // A shard's journal lacks the earlier worksheets.
+  const known = place.shard === undefined ? grades : classGradesInFolder(place.outFolder) ?? grades;
+  let latest = grades;
+  for (const act of listCountingWorksheets(known, labs)) {
+    const finding: DownloadFinding = findFinding(known, act) ??
+      {kind: 'download', act: act.id, submissionCount: 0, doubts: [], warnings: [], leftBehind: []};
+    if (finding.warnings.includes(REPLACED_WORKSHEET) === isIgnored) continue;
+    const warnings = isIgnored ? [...finding.warnings, REPLACED_WORKSHEET]
+      : finding.warnings.filter(warning => warning !== REPLACED_WORKSHEET);
+    latest = withDoubts(latest, appendDoubt(place, {...finding, warnings}));
+  }
+  return latest;
+}
+
+function listCountingWorksheets({acts}: ClassGrades, labs: readonly number[]): readonly ActLine[] {
+  return [...new Set(labs.flatMap(lab => listWorksheetActs(acts, lab).at(-1) ?? []))];
+}
+
+function findIgnoredWorksheets(grades: ClassGrades): readonly Matter[] {
+  return listCountingWorksheets(grades, grades.labs.map(({lab}) => lab)).flatMap(act => {
+    if (!findFinding(grades, act)?.warnings.includes(REPLACED_WORKSHEET)) return [];
+    const {labs} = worksheetIn(act)!;
+    const matter = {
+      text: `A worksheet for lab ${labs.join(', ')} repeats an earlier one. ${REPLACED_WORKSHEET}`,
+      remedy: 'If the later one is right, give that again',
+      headline: '1 worksheet was ignored', labs,
+    };
+    return offerConfirmation(matter, {kind: 'ignored worksheet', facts: [act.id]}, grades);
+  });
+}
+
+function findFinding({journal}: ClassGrades, {id}: ActLine): DownloadFinding | undefined {
+  return listNewest(journal?.doubts)
+    .filter(finding => finding.kind === 'download')
+    .find(({act}) => act === id);
 }
 
 function withDoubts<Grades extends ClassGrades>(grades: Grades, doubts: DoubtLine[]): Grades {
@@ -126,8 +181,7 @@ function listNewest(
 }
 
 export function findDownloadMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
-  const standing = listStanding(findings, grades);
-  return standing.flatMap(({act, finding}) => {
+  const ofDownloads = listStanding(findings, grades).flatMap(({act, finding}) => {
     const {doubts, warnings} = finding;
     const {labs, source} = act;
     const download = `the download of ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
@@ -152,6 +206,7 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
       ...findLeftBehind(act, finding, grades).map(ofLabs),
     ];
   });
+  return [...ofDownloads, ...findIgnoredWorksheets(grades)];
 }
 
 function listStanding(findings: Findings, grades: ClassGrades): readonly Download[] {
@@ -160,7 +215,8 @@ function listStanding(findings: Findings, grades: ClassGrades): readonly Downloa
     !downloads.slice(position + 1).some(later => replaces(later, download, grades)));
   const byDownload = groupedBy(standing, ({act}) => `${act.labs.join()} ${act.source}`);
   return [...byDownload.values()].map(joinShards).map(({act, finding}) => {
-    const warnings = finding.warnings.filter(warning => !isEndedByRoster(warning, act, grades));
+    const warnings = finding.warnings
+      .filter(warning => warning !== REPLACED_WORKSHEET && !isEndedByRoster(warning, act, grades));
     return {act, finding: {...finding, warnings}};
   });
 }

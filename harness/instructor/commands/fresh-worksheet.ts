@@ -19,6 +19,7 @@ import {moodleRows, rowsOfDownload, WORKSHEET} from '../reports/formats/moodle-r
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {listNewestUploads} from '../reports/lab-downloads';
 import type {CourseChange} from './course-reports';
+import {keepWorksheetFinding} from './download-findings';
 import {forgottenIn} from './grade-setup';
 import {nameLabs} from './upload-files';
 
@@ -44,12 +45,14 @@ export function recordFreshWorksheet(
 ): ClassGrades {
   const before = change.record();
   const act = makeWorksheetAct(worksheet, labs, before, course.policy);
-  if (act && hasReplacedWorksheet(act, before.acts)) change.say(REPLACED_WORKSHEET);
+  const isIgnored = act !== undefined && hasReplacedWorksheet(act, before.acts);
+  if (isIgnored) change.say(REPLACED_WORKSHEET);
   else if (act !== undefined) {
     const list = listRevealedNames(worksheet, labs, {course, grades: before});
     change.journal.record(act, list && {...list, act: act.id});
   }
-  const grades = change.journal.recordedGrades()!;
+  const grades = keepWorksheetFinding(
+    {outFolder: course.resultsFolder}, change.journal.recordedGrades()!, {labs, isIgnored});
   const {entries = []} = listWorksheets(grades.acts, labs[0]!).at(-1) ?? {};
   if (entries.every(({submittedAt}) => submittedAt === undefined)) change.say(NO_TIMES);
   return grades;

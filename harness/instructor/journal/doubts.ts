@@ -12,7 +12,7 @@ export const NOT_IN_ROSTER = 'Handed in, but not in the roster';
 
 export interface DownloadFinding {
   readonly kind: 'download';
-  /** The id of the grading. */
+  /** The id of the grading. If a worksheet was ignored, it is that of the one that counts. */
   readonly act: string;
   readonly submissionCount: number;
   /** Each shard of a grading has a finding of its own. */

@@ -48,10 +48,14 @@ export function listWorksheets(acts: readonly ActLine[], lab: number): readonly 
 }
 
 function listGiven(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
+  return listWorksheetActs(acts, lab).flatMap(act => worksheetIn(act) ?? []);
+}
+
+/** The oldest comes first. */
+export function listWorksheetActs(acts: readonly ActLine[], lab: number): readonly ActLine[] {
   return acts
     .filter(act => worksheetIn(act)?.labs.includes(lab))
-    .sort((a, b) => a.at.localeCompare(b.at))
-    .flatMap(act => worksheetIn(act) ?? []);
+    .sort((a, b) => a.at.localeCompare(b.at));
 }
 
 export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefined {
