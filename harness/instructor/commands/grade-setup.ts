@@ -28,6 +28,7 @@ import {hasReplacedWorksheet, REPLACED_WORKSHEET} from '../journal/worksheets';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
+import {withoutStaff} from '../people/staff-uploads';
 import {makeTeamWorkTest} from '../people/team-uploads';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
 import type {Lab} from '../../scenario/labs';
@@ -96,6 +97,8 @@ export interface CourseSource {
   /** The numbers of the labs to grade. */
   readonly labs?: readonly number[];
   readonly classList: readonly Member[];
+  /** Their uploads are ignored. */
+  readonly staff?: readonly Member[];
   /** The download as the instructor named it. */
   readonly shown: string;
   /** The one submission to grade, whatever else its folder holds. */
@@ -112,7 +115,7 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : outsideClass(given, folder);
   const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
-  const classList = course?.classList ?? [];
+  const {classList = [], staff = []} = course ?? {};
   const sources = {folder, roster: options.roster, policy: asked, classList};
   const {all, notes: ofFolder} = listFolder(named, sources, {course, pattern: fileNames});
   const only = onlyThose(all.submissions, options.only);
@@ -122,7 +125,7 @@ export function setUp(
   const reporting = setUpReporting(options);
   const inGradebooks = studentsListedIn(reporting.files, all.submissions);
   const filter = forgottenIn(options.out, [...classList, ...all.submissions, ...inGradebooks]);
-  const download = filter.filterDownload(all);
+  const download = withoutStaff(filter.filterDownload(all), {classList, staff, inGradebooks});
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});

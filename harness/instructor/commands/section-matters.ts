@@ -8,16 +8,17 @@ import type {CourseFolder} from '../course-folder/course';
 import {listedSections} from '../people/listed-sections';
 import {rosterColumn} from '../people/lists/titles';
 import type {ClassGrades} from '../points/class-grades';
-import {isSameSection} from '../points/due-dates';
-import type {Policy} from '../points/policy';
+import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../points/due-dates';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
   if (Object.keys(policy.sections ?? {}).length === 0) return [];
   const members = people.rows.flatMap(({name, students}) =>
-    students.flatMap(listedSections).map(section => ({section, submission: name})));
-  const items = members.filter(({section}) => !isInPolicy(section, policy))
+    students.flatMap(listedSections)
+      .flatMap(cell => listGroupsIn(cell, policy))
+      .map(section => ({section, submission: name})));
+  const items = members.filter(({section}) => !isSectionOfPolicy(section, policy))
     .filter(member =>
       !members.some(other => other !== member && isSameSection(other.section, member.section)))
     .map(({section, submission}) => ({shown: `${section} (${submission})`, submission}));
@@ -34,14 +35,11 @@ export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter
     [...header.keys()].filter(column => rosterColumn(header[column]!)?.column === 'section');
   const disagrees = (column: number): boolean => table.rows.some((_, row) => {
     const section = table.cell(row, column);
-    return isInPolicy(section, course.policy) && !isSameSection(section, table.cell(row, used));
+    return isSectionOfPolicy(section, course.policy) &&
+      !isSameSection(section, table.cell(row, used));
   });
   const notes = ignored.filter(disagrees).map(column =>
     `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
     'also names groups of course.json. Rename the column that you do not mean');
   return joinedMatter(notes, 'tutor groups', IN_TEXT);
-}
-
-function isInPolicy(section: string, {sections = {}}: Policy): boolean {
-  return Object.keys(sections).some(name => isSameSection(name, section));
 }

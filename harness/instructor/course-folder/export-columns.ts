@@ -13,7 +13,7 @@ import {namedStudents} from '../journal/acts';
 import {HandIns} from '../journal/hand-ins';
 import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
-import {listedSections} from '../people/listed-sections';
+import {listSectionNames} from '../people/listed-sections';
 import {SECTIONS} from '../people/lists/roster';
 import type {Table} from '../people/lists/table';
 import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
@@ -39,8 +39,8 @@ export function readExportedSections(table: Table): readonly string[] {
   const cells = table.rows.map((_, row) => table.cell(row, column).normalize('NFC'));
   const wholeCells = new Set(cells.filter(cell => cell !== ''));
   return cells.map(cell => {
-    // A comma may be part of one name, as in "Tuesday, 10:00".
-    const parts = cell.split(/ *, */);
+    // A comma may be part of one name, as in "Tuesday, 10:00". splitSection reads "A,B".
+    const parts = cell.split(/ *, +/);
     return parts.some(part => wholeCells.has(part)) ? parts.join(SECTIONS) : cell;
   });
 }
@@ -101,7 +101,7 @@ export class RecordedClass {
 }
 
 function isInSection({student}: Member | Person, name: string): boolean {
-  return listedSections(student).some(section => isSameSection(section, name));
+  return listSectionNames(student).some(section => isSameSection(section, name));
 }
 
 function readGrades(journalFile: string | undefined): ClassGrades | undefined {

@@ -8,7 +8,7 @@
 import {stringify} from 'csv-stringify/sync';
 import {WrongUse} from '../../system/wrong-use';
 import {isTextCell} from '../journal/acts';
-import {listedSections} from '../people/listed-sections';
+import {listSectionNames} from '../people/listed-sections';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {earnedPoints, roundPoints} from '../points/grade';
@@ -114,7 +114,7 @@ function chooseStudents(grades: ClassGrades, section: string | undefined): reado
   const all = sortForMarking(listSheetStudents(grades));
   if (section === undefined) return all;
   const sectionsOf = ({person}: SheetStudent): readonly string[] =>
-    listedSections(person.student ?? {});
+    listSectionNames(person.student);
   const chosen = all
     .filter(student => sectionsOf(student).map(plainKey).includes(plainKey(section)));
   if (chosen.length > 0) return chosen;

@@ -23,6 +23,16 @@ export function listedSections(student: Student | undefined): readonly string[] 
   return student?.section?.split(SECTIONS) ?? [];
 }
 
+/** Brightspace writes "Lecture 001,Tutorial 014", whereas "Tuesday, 10:00" is one name. */
+export function splitSection(section: string): readonly string[] {
+  return section.split(/(?<=\S),(?=\S)/);
+}
+
+/** Lists every name that finds the student. A cell with several groups also counts as a whole. */
+export function listSectionNames(student: Student | undefined): readonly string[] {
+  return [...new Set(listedSections(student).flatMap(cell => [...splitSection(cell), cell]))];
+}
+
 export class ListedSections {
   private readonly listingsByPerson = new Map<Person, Listing[]>();
 

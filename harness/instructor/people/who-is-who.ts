@@ -32,7 +32,7 @@ import {SubmissionEntries} from '../points/named-entries';
 import type {Named} from '../points/named-entries';
 import type {Lab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
-import {listedSections} from './listed-sections';
+import {listSectionNames} from './listed-sections';
 import {GIVE_WORKSHEET, hasMoodleName} from './moodle-download';
 import {nameList} from './name-list';
 import {namesOnlyTeam} from './team-uploads';
@@ -203,7 +203,7 @@ export function notesOnStudents(
   const ofMembers = resolved.listOfMembers().filter(({settings}) => settings.alone !== true);
   const ofTeams = resolved.entries
     .filter(({kind, people, settings}) => kind === 'team' && people.length > 1 && settings.alone);
-  const known = all.flatMap(({students}) => students.flatMap(listedSections));
+  const known = all.flatMap(({students}) => students.flatMap(listSectionNames));
   const strangers = Object.keys(policy.sections ?? {})
     .filter(section => !known.some(one => isSameSection(one, section)));
   return [

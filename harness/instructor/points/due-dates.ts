@@ -7,7 +7,7 @@
  * nothing is late.
  * Read next: ./calendar.ts, for days; late-days.ts, which counts from these dates.
  */
-import {listedSections} from '../people/listed-sections';
+import {listedSections, splitSection} from '../people/listed-sections';
 import type {Person} from '../people/register';
 import type {OwnDueDate} from './grade';
 import {daysLater, hoursLater} from './calendar';
@@ -39,7 +39,7 @@ export function ownDueDates(
 ): readonly OwnDueDate[] {
   return labs.flatMap((lab): readonly OwnDueDate[] => {
     const usual = policy.labs[lab]?.due;
-    const sections = sectionsFor(lab);
+    const sections = sectionsFor(lab).flatMap(section => listGroupsIn(section, policy));
     const base = sections.length === 0
       ? usual : latest(sections.map(section => dueIn(section, lab, policy)), policy);
     if (base === undefined) return [];
@@ -92,6 +92,15 @@ export function isSameSection(one: string, other: string): boolean {
   const keyOf = (text: string): string =>
     text.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase();
   return keyOf(one) === keyOf(other);
+}
+
+/** A cell with several groups is one group only if the policy names it as a whole. */
+export function listGroupsIn(cell: string, policy: Policy): readonly string[] {
+  return isSectionOfPolicy(cell, policy) ? [cell] : splitSection(cell);
+}
+
+export function isSectionOfPolicy(section: string, {sections = {}}: Policy): boolean {
+  return Object.keys(sections).some(name => isSameSection(name, section));
 }
 
 function dueIn(section: string, lab: number, {sections = {}, labs}: Policy): string | undefined {

@@ -7,6 +7,7 @@ import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {listDoubts, matterTexts} from '../../../harness/instructor/reports/matters';
 import {dueOn, gradeWithFake, printedBy, TrialCourse} from './trial-course';
+import {refusalOf, TrialSheet} from './trial-sheet';
 
 type Try = readonly [day: number, score: number];
 
@@ -83,6 +84,41 @@ describe('a course on Gradescope', () => {
     expect(doubts()).not.to.include('students.csv');
   });
 
+  const MOODLE = [
+    'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission),' +
+      'Last modified (grade)',
+    'Participant 1,Ann Roe,ann@uni.example,Submitted for grading,,10,"9 November 2020, 11:00 AM",-',
+    'Participant 2,Bob Poe,bob@uni.example,Submitted for grading,,10,"9 November 2020, 11:00 AM",-',
+  ];
+  const TRIALS = [
+    {names: ['s1', 's2']},
+    {names: ['s1', 'Bob Poe']},
+    {names: ['one', 'two'], option: 'roster', lines: ['file,id', 'one,s1', 'two,s2']},
+    {names: ['Ann Roe_1', 'Bob Poe_2'], option: 'moodle', lines: MOODLE},
+  ];
+  for (const {names, option, lines} of TRIALS) {
+    it(`ignores the trial upload "${names[1]}" of a TA`, async () => {
+      trial.edit({platform: 'moodle'});
+      listClass('Role', 'Student', 'TA');
+      const ending = option === 'moodle' ? '_assignsubmission_file' : '';
+      for (const name of names) trial.handIn(`lab/${name}${ending}`, 8, {version: name});
+      const at = option === 'moodle' ? {} : {at: '2020-11-09 11:00'};
+      const list = option === undefined ? {} : {[option]: trial.write('l.csv', lines.join('\n'))};
+      const printed = await trial.grade(1, 'lab', {...at, ...list});
+      expect(printed, printed).to.include('uploads of staff').and.match(/Upload \S*moodle/);
+      expect(totals()).to.deep.equal([['s1', 8]]);
+    });
+  }
+
+  it('grades staff who have a grade, and refuses the lone upload of others', async () => {
+    await gradeAnn(8, [[0, 8]]);
+    listClass('Role', 'TA', 'TA');
+    await gradeAnn(9, [[0, 9]]);
+    expect(totals()).to.deep.equal([['s1', 9]]);
+    trial.handIn('trial/s2', 8);
+    expect(await refusalOf(trial.grade(1, 'trial'))).to.include('only staff have handed in (s2)');
+  });
+
   it('makes no graded lab late by the column Sections', async () => {
     trial.edit({sections: {Early: {labs: {1: {due: '2020-11-07 12:00'}}}}});
     await gradeAnn(8, [[0, 8]]);
@@ -105,6 +141,25 @@ describe('a course on Gradescope', () => {
       expect(totals()).to.deep.include(['s1', 8]);
     });
   }
+
+  for (const group of ['Tutorial 014', 'Lecture 001,Tutorial 014']) {
+    it(`finds the group "${group}" in a cell with two sections`, async () => {
+      trial.edit({sections: {[group]: {labs: {1: {due: dueOn(3)}}}}});
+      listClass('Sections', '"Lecture 001,Tutorial 014"', 'Lecture 001');
+      await gradeAnn(8, [[2, 8]]);
+      expect(totals()).to.deep.include(['s1', 8]);
+      expect(doubts()).not.to.include('no student of it');
+      const sheet = await TrialSheet.write(trial, {section: group});
+      expect(sheet.rows.map(({id}) => id)).to.include('s1').and.not.include('s2');
+    });
+  }
+
+  it('keeps an earlier date of a whole cell with two sections', async () => {
+    trial.edit({sections: {'A,B': {labs: {1: {due: '2020-11-09 12:00'}}}}});
+    listClass('Sections', '"A,B"', '"A,C"');
+    await gradeAnn(8, [[0, 8]]);
+    expect(totals()).to.deep.include(['s1', 7]);
+  });
 
   it('follows a student who changes her section', async () => {
     trial.edit({sections: {Later: {labs: {1: {due: dueOn(3)}}}}});

@@ -4,7 +4,7 @@
  * Promises: nothing is written. The description of a lab reads no student's files.
  * Read next: protocol.ts; save-edit.ts.
  */
-import {listedSections} from '../../people/listed-sections';
+import {listedSections, splitSection} from '../../people/listed-sections';
 import {settledPoints} from '../../points/grade';
 import {oneLine} from '../../reports/formats/plain-text';
 import {listSheetMistakes} from '../sheet-mistakes';
@@ -79,7 +79,8 @@ function listStudent(marked: MarkedLab, owner: StudentOwner, rule: UnmarkedRule)
   return {
     key, label,
     submission: student.grade.submission,
-    sections: isAnonymous(student) ? [] : listedSections(student.person.student),
+    sections: isAnonymous(student) ? []
+      : listedSections(student.person.student).flatMap(splitSection),
     isUnmarked: rule.isUnmarked(owner),
     ...file !== undefined && {file},
     ...problem !== undefined && {problem},

@@ -8,7 +8,7 @@
  */
 import {studentsOf} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
-import {SECTIONS} from '../../../people/lists/roster';
+import {listedSections, splitSection} from '../../../people/listed-sections';
 import {STATES, stateMarks} from './class-states';
 import {shortLabName} from '../class-view';
 import type {ClassView, Entry} from '../class-view';
@@ -51,7 +51,7 @@ data-states="${stateMarks(entry)}"`;
 
 /** The tutor groups of its students: mostly one, or none where no list says. */
 export function sectionsOf(grade: Grade): readonly string[] {
-  const sections = studentsOf(grade).flatMap(({section = ''}) => section.split(SECTIONS))
+  const sections = studentsOf(grade).flatMap(listedSections).flatMap(splitSection)
     .map(section => brief(section, WORD_MOST));
   return [...new Set(sections)].filter(section => section !== '');
 }
