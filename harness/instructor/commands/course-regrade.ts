@@ -14,6 +14,7 @@ import {newAct} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
 import {findStudent} from '../people/find-student';
+import {nameList} from '../people/name-list';
 import {controlAhead} from '../grader/grade-class';
 import type {ClassOptions, GradedClass, Regrade} from '../grader/grade-class';
 import {journalFile} from '../journal/journal';
@@ -21,7 +22,9 @@ import {keptFolderBeside} from '../journal/kept-files';
 import {kitDigest} from '../grader/kit-digest';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
 import type {Outdated, Today} from '../grader/outdated';
-import {makeSandboxPlanner} from '../grader/sandbox-plan';
+import {findPrograms, makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
+import {howToRunPrograms} from '../grader/sandbox-tier';
+import {forbidsPrograms} from '../grader/sandbox/sandbox-identity';
 import {VERDICTS} from '../grader/verdicts/store';
 import {labNamesIn} from '../handout/choice';
 import {matterTexts} from '../reports/matters';
@@ -190,5 +193,19 @@ export async function gradeOutdated(
   });
   const after = change.journal.currentGrades().grades;
   for (const note of notesOnLostReaders(before, after, run)) change.say(note);
+  for (const note of await notesOnKeptPrograms([...regrades.keys()], {...run, labs})) {
+    change.say(note);
+  }
   return graded;
+}
+
+/** Such a submission keeps its points and stays outdated, so its grade does not tell why. */
+async function notesOnKeptPrograms(
+  kept: readonly Submission[], run: ClassOptions,
+): Promise<readonly string[]> {
+  if (!run.labs.some(lab => lab.isFromScratch === true)) return [];
+  const names = await findPrograms(kept, run);
+  if (names.length === 0 || !forbidsPrograms((await planRun(run)).expected)) return [];
+  return [`Not graded again, because lab 12 is not in TypeScript: ${nameList(names)}. To grade ` +
+    `it, ${howToRunPrograms()}`];
 }

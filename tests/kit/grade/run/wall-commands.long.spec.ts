@@ -222,7 +222,8 @@ describe('commands under Deno', () => {
     editJson('raft/course.json', {seeds: 2});
     expect(inCourse('replay pat --yes').err).to.match(/nothing was replayed.*--allow-unconfined/);
     const regraded = inCourse('regrade --yes');
-    expect(regraded.out).to.match(/Not graded by today's tests yet.*: pat$/m);
+    expect(regraded.out).to.match(/Not graded by today's tests yet.*: pat$/m)
+      .and.match(/^Not graded again, .*: pat\. .* --allow-unconfined/m);
     expect(hasProgramRun()).to.equal(false);
 
     removeFolder(path.join(folder, 'class/pat'));
