@@ -88,6 +88,18 @@ export class Ballots {
       value !== undefined && this.isMajority(accepts.size));
   }
 
+  /**
+   * True if some majority of a ballot's promises allows this value. A proposer need not use all
+   * that reached it, because the network could have lost the others.
+   */
+  isJustified({promises}: Ballot, value: string): boolean {
+    const reported = [...promises.values()].map(accepted => accepted ?? 0);
+    return reported.some(latest => {
+      if (latest > 0 && this.get(latest).value !== value) return false;
+      return this.isMajority(reported.filter(other => other <= latest).length);
+    });
+  }
+
   /** Of the proposals that the promises for a ballot tell of, the latest. */
   latestReported(ballot: Ballot): {readonly by: BoxId; readonly ballot: Ballot} | undefined {
     const reported = [...ballot.promises].flatMap(([by, accepted]) =>

@@ -135,26 +135,44 @@ export class PaxosCluster extends Boxes<PaxosMessage> {
     return this.views.learnedBy(by[0] ?? '') ?? '';
   }
 
-  /** The same where only one value can be chosen. @throws LabFailure */
+  /**
+   * The same, where the test has prepared a certain value. Another value is no breach of agreement,
+   * because paxos-rules.ts would have reported that first. @throws LabFailure
+   */
   async expectLearned(value: string, expected: Expected = {}): Promise<void> {
     const found = await this.expectAgreement(expected);
     if (found === value) return;
     throw new LabFailure({
-      kind: 'safety', rule: 'same-value-is-learned',
+      kind: 'contract', rule: 'same-value-is-learned', form: 'unprepared',
       compared: {actual: found, expected: value},
-      claim: `Agreement is broken: "${found}" is chosen, and not "${value}".`,
+      claim: `The servers agree on "${found}" — in this test, the ballot for "${value}" should ` +
+        'have got far enough to decide the value.',
       facts: this.whatAllDid(),
+      why: {
+        source: 'agreement',
+        text: 'No two values were chosen. But a ballot got less far than the network allowed.',
+      },
+      hint: `Follow the first ballot for "${value}". Which message did a server refuse or ignore?`,
     });
   }
 
-  /** No server has learned anything. @throws LabFailure */
+  /**
+   * No server has learned anything. If one has, its value is rightly chosen, because paxos-rules.ts
+   * would have reported any other first. @throws LabFailure
+   */
   expectNothingLearned(because: string): void {
     const hasty = this.servers.find(server => this.views.learnedBy(server) !== null);
     if (hasty === undefined) return;
     throw new LabFailure({
-      kind: 'contract', rule: 'learns-no-value-too-early',
-      claim: `${hasty} learned "${this.views.learnedBy(hasty)}" — no value can be chosen yet: ` +
-        `${because}.`,
+      kind: 'contract', rule: 'learns-no-value-too-early', form: 'unprepared',
+      claim: `${hasty} learned "${this.views.learnedBy(hasty)}", which a majority has accepted — ` +
+        `the test expects no value yet, because it assumes that ${because}.`,
+      why: {
+        source: 'the acceptor',
+        text: 'That value is safe. But a later ballot should have stopped the earlier one, and ' +
+          'a proposer that cannot do so cannot take over from one that has crashed.',
+      },
+      hint: 'Did the later ballot send its Prepare, and did each acceptor that got it promise?',
     });
   }
 }

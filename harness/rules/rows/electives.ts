@@ -74,6 +74,9 @@ export const ELECTIVE_RULES = {
   'learns-no-value-too-early': {
     title: 'A server learns a value before any can be chosen',
     harm: 'data',
+    cases: [
+      {form: /^unprepared$/, harm: 'progress', when: 'a majority has accepted that value'},
+    ],
   },
   'learns-what-is-chosen': {
     title: 'A server learns a value that is not chosen',
@@ -102,6 +105,9 @@ export const ELECTIVE_RULES = {
   'same-value-is-learned': {
     title: 'The servers settle on the wrong value',
     harm: 'data', isDamage: true,
+    cases: [
+      {form: /^unprepared$/, harm: 'progress', when: 'no other value was chosen before'},
+    ],
   },
   'starts-later-ballots': {
     title: 'A proposer starts a ballot that is not later than one it knows of',

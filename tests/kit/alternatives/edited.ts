@@ -326,6 +326,17 @@ function promise({state, disk}: PaxosServer, ballot: Ballot): void {
     },
   },
   {
+    folder: '9-paxos/forgets-promises',
+    design: 'After a refusal it collects promises anew, as if the earlier ones had been lost. ' +
+      'Any majority of promises is enough to pick a value.',
+    edits: {
+      'paxos/paxos.ts': [
+        ['  server.state.refusedFor =',
+          '  server.state.promises = {};\n  server.state.refusedFor ='],
+      ],
+    },
+  },
+  {
     folder: '9-paxos/whole-records',
     design: 'Each record holds the whole state, the proposer\'s part too. After a crash the ' +
       'proposer knows its last ballot, and takes no part in it again.',

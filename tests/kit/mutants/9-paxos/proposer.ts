@@ -37,15 +37,6 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
     says: /S1 sends no Accept — it has to ask for "tea"/,
     golden: true,
   },
-  'P-refusal-forgets-promises': {
-    mistake: 'forgets at a refusal what the promises for this ballot told of',
-    harms: 'data',
-    edits: [['  server.state.refusedFor = Math.max(',
-             '  server.state.promises = {};\n  server.state.refusedFor = Math.max(']],
-    caughtBy: ['random-five'],
-    says: /it has to ask for "milk", which S3 has accepted in ballot 3/,
-    golden: true,
-  },
   'P-first-value': {
     mistake: 'takes the first value that it is told of',
     harms: 'data',
