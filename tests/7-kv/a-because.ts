@@ -12,6 +12,12 @@ export const ONE_VOTE: Because = {
     'again, and two candidates could each have a majority.',
 };
 
+export const TAKES_IT_FIRST: Because = {
+  source: 'Figure 2, "Rules for Servers"',
+  text: 'This is the state of S1 before the test\'s final restarts, so nothing was lost in a ' +
+    'crash. S1 did not handle one of its inputs as labs 3 to 5 require.',
+};
+
 export const LATER_TERM: Because = {
   source: 'Figure 2, "State"',
   text: 'currentTerm is persistent: a server that forgot a later term would follow a leader that ' +

@@ -9,10 +9,14 @@ import {expectVote} from '../../harness/protocols/raft/checks/answers';
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
-import {expectSnapshot, whileCatchingUp, whileTaking} from './b-expectations';
+import {
+  expectSnapshot, expectSnapshotBeforeCrash, whileCatchingUp, whileTaking,
+} from './b-expectations';
 import {SNAPSHOT_TRIALS, expectSnapshotsAtExtremes} from './b-extremes';
 import {expectBehind, leadWithout} from './b-restart';
-import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
+import {
+  giveLog, INSTALLED_BEFORE, lead, placeOf, SENT_BEFORE, snapshotOf, WHEN_ASKED,
+} from './b-scene';
 
 const REPLACED: Because = {
   source: '§5.3, §5.4.2, Figure 8',
@@ -127,6 +131,7 @@ lab('7b', 'snapshots', () => {
       cluster.hold({to: 'S3'});
       await lead(scene, 'S1', '1 1 3 3');
       await cluster.receive('S3', 'S1', snapshotOf(scene, 'S1', 4));
+      cluster.expectLog('S3', '1 1 3 3', INSTALLED_BEFORE);
 
       const {index, term} = placeOf(last);
       const request = {term: 9, candidateId: 'S2', lastLogIndex: index, lastLogTerm: term};
@@ -161,6 +166,7 @@ lab('7b', 'snapshots', () => {
       for (const [server, index] of ends) await cluster.takeSnapshot(server, index);
       await cluster.one('one more', {servers: 3});
       const {length} = cluster.view('S1').log;
+      for (const [server, index] of ends) await expectSnapshotBeforeCrash(scene, server, index);
 
       cluster.crash(...cluster.servers);
       await cluster.restart(...cluster.servers);
@@ -181,6 +187,7 @@ lab('7b', 'snapshots', () => {
         type: 'AppendEntries', term: 4, leaderId: 'S5', prevLogIndex: 2, prevLogTerm: 1,
         entries: [{term: 2, command: 'of term 2'}], leaderCommit: 2,
       });
+      cluster.expectLog('S3', '1 1 2', SENT_BEFORE);
 
       cluster.crash('S3');
       await cluster.restart('S3');
@@ -198,6 +205,7 @@ lab('7b', 'snapshots', () => {
       cluster.isolate('S3');
       await lead(scene, 'S1', '1 '.repeat(length));
       await cluster.takeSnapshot('S1', covered);
+      await expectSnapshotBeforeCrash(scene, 'S1', covered);
 
       cluster.crash('S1');
       await cluster.restart('S1');
@@ -218,9 +226,11 @@ lab('7b', 'snapshots', () => {
     }, async scene => {
       const {cluster} = scene;
       await leadWithout(scene, {has: ''});
+      await expectSnapshotBeforeCrash(scene, 'S1', 4);
       await cluster.runUntil(() => cluster.view('S3').state.lastApplied === 6, {
         withinMs: 1_000, what: 'entry 6 applied by S3',
       });
+      await expectSnapshotBeforeCrash(scene, 'S3', 4);
 
       cluster.crash('S3');
       await cluster.restart('S3');

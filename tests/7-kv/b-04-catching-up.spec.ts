@@ -7,7 +7,7 @@ import {lab, scenario, section, table} from '../../harness/scenario';
 import type {Row, Scene} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
 import {expectAllApplied, expectRestored, watchSnapshots} from './b-expectations';
-import {discardBefore, giveLog, lead, snapshotOf, WHEN_ASKED} from './b-scene';
+import {discardBefore, giveLog, INSTALLED_BEFORE, lead, snapshotOf, WHEN_ASKED} from './b-scene';
 
 const GONE = {
   source: '§7',
@@ -136,6 +136,7 @@ lab('7b', 'snapshots', () => {
       cluster.hold({to: 'S4'});
       cluster.heal();
       await cluster.receive('S4', 'S1', snapshotOf(scene, 'S1', 4));
+      cluster.expectLog('S4', '1 1 3 3', INSTALLED_BEFORE);
       cluster.crash('S1');
       cluster.dropHeld();
       cluster.hold();

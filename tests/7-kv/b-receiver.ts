@@ -17,7 +17,7 @@ import type {Because, Past, Row, Scene} from '../../harness/scenario';
 import {observedText, patternOf} from '../../harness/world/broken-rule';
 import type {Observation} from '../../harness/world/broken-rule';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
-import {giveLog, lead, placeOf, snapshotOf} from './b-scene';
+import {giveLog, lead, placeOf, SENT_BEFORE, snapshotOf} from './b-scene';
 import type {InstallSnapshot} from './b-scene';
 
 const LEADER = 'S1';
@@ -61,6 +61,7 @@ export async function expectInstalled(scene: Scene, row: InstallCase): Promise<v
   await leadAlone(scene);
   const {log, commitIndex} = row;
   await giveLog(scene, FOLLOWER, {like: LEADER, log, commitIndex});
+  cluster.expectCommitIndex(FOLLOWER, commitIndex, SENT_BEFORE);
   await inThePast(() => row.meanwhile?.(scene));
   const snapshot = snapshotOf(scene, LEADER, placeOf(row.snapshot).index);
   const path = describePath(cluster.view(FOLLOWER), snapshot);
@@ -252,6 +253,8 @@ export interface SenderCase extends Row {
   readonly snapshot: string;
 }
 
+const NOT_FOLLOWING: RuleId = 'follows-who-sends-a-snapshot';
+
 /** Brings S3 into a role and a term, sends it a snapshot, and looks at what it is then. */
 export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> {
   const {cluster} = scene;
@@ -270,12 +273,21 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
   const complain = complaintsOf(scene, row, was, 'S2');
   const {state} = cluster.view(FOLLOWER);
   const isTimerNew = state.electionTimerResets > before.electionTimerResets;
+  const results = resultsIn(sent);
   if (row.sender === 'leader') {
     const {role: now, currentTerm: entered, leaderId} = state;
-    if (now !== 'follower') complain('follows-who-sends-a-snapshot', {
+    // A follower that takes nothing from the snapshot acts as if the network had lost it.
+    const hasTaken = (results?.lastIncludedIndex ?? 0) > 0 ||
+      state.commitIndex !== before.commitIndex ||
+      state.lastIncludedIndex !== before.lastIncludedIndex;
+    if (now !== 'follower') complain(NOT_FOLLOWING, {
       text: `is a ${now}, but it must be a follower`,
       storedAs: `is ${now}, and it must be follower`,
     }, FOLLOWS);
+    if (entered < term && !hasTaken) {
+      complain(NOT_FOLLOWING, `stayed in term ${entered}, but it must follow S2 in term ${term}`,
+        FOLLOWS);
+    }
     if (entered !== term) complain('enters-the-term-of-a-snapshot', {
       text: `is in term ${entered}, but it must be in term ${term}`,
       storedAs: `is in term ${entered}, and it must be ${term}`,
@@ -295,7 +307,6 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
     complain('follows-no-replaced-leader',
       `is ${state.role} and follows ${state.leaderId ?? 'nobody'}`, REPLACED);
   }
-  const results = resultsIn(sent);
   if (results !== undefined) expectRefusal(results, state.currentTerm, complain);
 }
 

@@ -11,7 +11,7 @@ import {NOTHING_RECORDED, recorded} from '../../harness/raft/given/applier';
 import type {
   AppendEntriesArguments, InstallSnapshotArguments, Json, LogEntry, ServerId,
 } from '../../harness/raft/messages';
-import type {ScenarioOptions, Scene} from '../../harness/scenario';
+import type {Because, ScenarioOptions, Scene} from '../../harness/scenario';
 import {drawnCommand} from '../../harness/scenario';
 
 export type AppendEntries = {readonly type: 'AppendEntries'} & AppendEntriesArguments;
@@ -19,6 +19,19 @@ export type InstallSnapshot = {readonly type: 'InstallSnapshot'} & InstallSnapsh
 
 /** The service hands over a snapshot only when a test asks for one. */
 export const WHEN_ASKED = {snapshotEvery: 1_000_000} satisfies Partial<ScenarioOptions>;
+
+export const SENT_BEFORE: Because = {
+  source: '§5.3; Figure 2, "AppendEntries RPC"',
+  text: 'The test prepares this follower with AppendEntries that it must accept, as in labs 3 ' +
+    'and 4. The rest of the test depends on those entries and on their leaderCommit.',
+};
+
+export const INSTALLED_BEFORE: Because = {
+  source: '§7, Figure 13',
+  text: 'The test prepares this follower with a snapshot that it must install. The rest of the ' +
+    'test depends on the entries that this snapshot covers.',
+  functions: ['compaction.handleInstallSnapshot'],
+};
 
 /** A new leader may take so long to append the entry that does nothing (lab 6, "Rules"). */
 const NO_OP_MS = 5;
@@ -90,6 +103,7 @@ export async function giveLog(
     type: 'AppendEntries', term: term ?? entries.at(-1)?.term ?? 0, leaderId: like,
     prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: commitIndex,
   });
+  scene.cluster.expectLog(follower, log, SENT_BEFORE);
 }
 
 /** The state of the given service after what a server has applied up to an index. */

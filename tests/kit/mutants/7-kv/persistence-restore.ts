@@ -211,6 +211,13 @@ export class Persistence implements PersistenceRules {`],
     caughtBy: ['restored-4', 'later-term'],
     says: /came back in term \d+, though it was in term \d+/,
   },
+  'a-restores-no-vote': {
+    mistake: 'Saves its vote, but starts again without it.',
+    harms: 'data',
+    edits: [['        state.votedFor = record.votedFor;\n', '']],
+    caughtBy: ['voter-starts-again', 'restored-2'],
+    says: /came back in term \d+ with votedFor \w+, though it voted for S\d/,
+  },
   'a-keeps-the-old-vote': {
     mistake: 'Starts again with a vote of an earlier term, when it has given none in the last.',
     harms: 'nothing',
