@@ -6,7 +6,7 @@
 import {lab, scenario, section, seedsUpTo, table} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import type {Json} from '../../harness/raft';
-import {broken, message} from '../2-network/frame-stream';
+import {announced, broken, message} from '../2-network/frame-stream';
 import type {Part} from '../2-network/frame-stream';
 import {PARTS, TransportStory} from './d-transport';
 import {
@@ -109,7 +109,7 @@ lab('7d', 'runtime', () => {
 
   section('the transport', 'introductions and bad frames', () => {
     scenario('two connections do not mix', {
-      points: 0.1, name: 'connections-apart',
+      points: 0.08, name: 'connections-apart',
     }, async scene => {
       const story = new TransportStory(scene, {real: 1, played: 2});
       const byS2 = await story.open('S2', 'S1');
@@ -128,6 +128,34 @@ lab('7d', 'runtime', () => {
       await story.expectDelivered('S1', [
         {from: 'S3', message: 'from S3'}, {from: 'S2', message: 'from S2'},
         {from: 'S2', message: 'from S2, started anew'},
+      ], BY_CONNECTION);
+    });
+
+    // A shared decoder spends S3's first half on the third connection's frame. Then it joins the
+    // two halves that follow to one valid message.
+    scenario('halves of frames from two connections never join', {
+      points: 0.02, name: 'halves-apart',
+    }, async scene => {
+      const story = new TransportStory(scene, {real: 1, played: 2});
+      const write = (server: string, connection: number, part: Part): Promise<void> => {
+        story.write(server, connection, [part]);
+        return story.pass(10);
+      };
+      const [startOfS2, endOfS2] = halves(message('aaaaaaaaaaaaaa'));
+      const [startOfS3, endOfS3] = halves(message('bbbbbbbbbbbbbb'));
+      const byS2 = await story.open('S2', 'S1');
+      await write('S2', byS2, hello);
+      const byS3 = await story.open('S3', 'S1');
+      await write('S3', byS3, message({from: 'S3'}));
+
+      await write('S2', await story.open('S2', 'S1'), announced(startOfS3.bytes.length));
+      await write('S3', byS3, startOfS3);
+      await write('S2', byS2, startOfS2);
+      await write('S3', byS3, endOfS3);
+      await write('S2', byS2, endOfS2);
+
+      await story.expectDelivered('S1', [
+        {from: 'S3', message: 'bbbbbbbbbbbbbb'}, {from: 'S2', message: 'aaaaaaaaaaaaaa'},
       ], BY_CONNECTION);
     });
 

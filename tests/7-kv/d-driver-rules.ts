@@ -108,6 +108,13 @@ export const LEAVING_ORDER: Rule = {
   hint: 'Do messages and answers all take the same path through your code, first in, first out?',
 };
 
+export const LEFT_BEHIND: Rule = {
+  ...LEAVING_ORDER,
+  form: 'left behind',
+  why: 'A message or an answer that stays behind is late or lost. A server or a client then ' +
+    'waits for it, and may have to ask again.',
+};
+
 /** The ways in which a message or an answer leaves wrongly, or not at all. */
 export const WRONG_LEAVING = {
   bypassed: {

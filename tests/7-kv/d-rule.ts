@@ -23,6 +23,10 @@ export interface Rule {
   readonly hint?: string;
   /** The functions of the skeleton that the hint is about: 'transport.send'. */
   readonly functions?: readonly CodeName[];
+  /** The case of the rule, where its cases do different harm. */
+  readonly form?: string;
+  /** This rule applies instead if messages are only lost or reordered, as in any network. */
+  readonly ifOnlyLost?: Rule;
 }
 
 export interface Finding {
@@ -33,7 +37,7 @@ export interface Finding {
   readonly missing?: string;
   /** 'Too many syncs: 20, at most 2 allowed for 20 calls.': likewise. */
   readonly cost?: string;
-  /** The case of the rule, where its cases do different harm. */
+  /** This replaces the rule's own `form`. */
   readonly form?: string;
   readonly facts: readonly Fact[];
   readonly compared?: Comparison;
@@ -63,7 +67,7 @@ export async function expectNothing(
   scene: Scene, box: string, finding: Finding | undefined,
 ): Promise<void> {
   if (finding === undefined) return;
-  const {what, missing, cost, form, facts, compared, event, origin} = finding;
+  const {what, missing, cost, form = finding.rule.form, facts, compared, event, origin} = finding;
   const {id, rule, why, source, hint, functions} = finding.rule;
   const frames = event === undefined ? []
     : await ask(scene, box, 'where', {shape: areFrames, n: event});

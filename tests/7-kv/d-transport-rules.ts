@@ -40,6 +40,11 @@ export const INTRODUCED: Rule = {
     'outside this cluster, must not count.',
   hint: 'Do you check that the first frame names a server of this cluster, and not this server ' +
     'itself?',
+  ifOnlyLost: {
+    ...ARRIVES,
+    hint: 'S1 was right to deliver nothing from the first connection. Does it still read the ' +
+      'next one, which begins with a valid introduction?',
+  },
 };
 
 export const HEARD_AFTER_REFUSAL: Rule = {
@@ -50,6 +55,9 @@ export const HEARD_AFTER_REFUSAL: Rule = {
 
 export const NOT_CLOSED: Rule = {
   ...INTRODUCED,
+  form: 'left open',
+  why: 'Nothing on that connection will ever count. While it stays open, it takes up a socket, ' +
+    'and its sender does not notice that nobody listens.',
   hint: 'S1 was right to deliver nothing from that connection. Does that path also close it?',
   functions: [userOf('transport', 'onBytes')],
 };
@@ -60,6 +68,11 @@ export const BY_CONNECTION: Rule = {
   why: 'Two servers may send at the same time. Mixing up their bytes breaks frames, and mixing ' +
     'up their names credits votes to the wrong server.',
   hint: 'Which of your variables belong to one connection?',
+  ifOnlyLost: {
+    ...ARRIVES,
+    hint: 'Several connections are open at once here. Does your code read all of them? Which of ' +
+      'your variables belong to one connection?',
+  },
 };
 
 export const ON_THE_WIRE: Rule = {

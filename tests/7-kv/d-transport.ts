@@ -155,7 +155,7 @@ export class TransportStory {
 
   /** A server was given exactly these messages, in this order, since it was started. */
   async expectDelivered(
-    server: string, wanted: readonly Delivery[], rule: Rule,
+    server: string, wanted: readonly Delivery[], tested: Rule,
   ): Promise<void> {
     const {events} = await this.seen(server);
     const delivered = events.filter(isDelivered);
@@ -163,11 +163,12 @@ export class TransportStory {
     const at = n === -1 ? wanted.length : n;
     const [due, got] = [wanted[at], delivered[at]];
     if (due === undefined && got === undefined) return;
+    const rule = (isOnlyReordered(delivered, wanted) ? tested.ifOnlyLost : undefined) ?? tested;
     const facts = [
       ...delivered.slice(Math.max(0, at - 2), at + 2).map(each => this.factOf(server, each)),
       ...due === undefined ? [] : [{who: 'expected next', what: deliveryWords(due)}],
     ];
-    const origin = due && FAULTLESS.includes(rule)
+    const origin = due && FAULTLESS.includes(tested)
       ? this.whyNotDelivered(this.describeSent(server, due), delivered, at)
       : due ? this.whyNotWritten(due.from, server, due.message)
         : got && whyDeliveredLate(events, got);

@@ -54,7 +54,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   /**
    * Listens`],
     ],
-    caughtBy: ['connections-apart'],
+    caughtBy: ['halves-apart', 'connections-apart'],
     says: /^S1 (never )?received /,
   },
   'd-own-limit': {
