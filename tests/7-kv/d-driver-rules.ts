@@ -108,6 +108,13 @@ export const LEAVING_ORDER: Rule = {
   hint: 'Do messages and answers all take the same path through your code, first in, first out?',
 };
 
+export const UNCHANGED: Rule = {
+  ...LEAVING_ORDER,
+  rule: 'messages and answers must leave unchanged, for the receiver that the machine named',
+  why: 'A server or a client believes what it gets. It cannot tell that the content was changed, ' +
+    'or was meant for somebody else.',
+};
+
 export const LEFT_BEHIND: Rule = {
   ...LEAVING_ORDER,
   form: 'left behind',
