@@ -253,8 +253,6 @@ export interface SenderCase extends Row {
   readonly snapshot: string;
 }
 
-const NOT_FOLLOWING: RuleId = 'follows-who-sends-a-snapshot';
-
 /** Brings S3 into a role and a term, sends it a snapshot, and looks at what it is then. */
 export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> {
   const {cluster} = scene;
@@ -275,32 +273,10 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
   const isTimerNew = state.electionTimerResets > before.electionTimerResets;
   const results = resultsIn(sent);
   if (row.sender === 'leader') {
-    const {role: now, currentTerm: entered, leaderId} = state;
-    // A follower that takes nothing from the snapshot acts as if the network had lost it.
     const hasTaken = (results?.lastIncludedIndex ?? 0) > 0 ||
       state.commitIndex !== before.commitIndex ||
       state.lastIncludedIndex !== before.lastIncludedIndex;
-    if (now !== 'follower') complain(NOT_FOLLOWING, {
-      text: `is a ${now}, but it must be a follower`,
-      storedAs: `is ${now}, and it must be follower`,
-    }, FOLLOWS);
-    if (entered < term && !hasTaken) {
-      complain(NOT_FOLLOWING, `stayed in term ${entered}, but it must follow S2 in term ${term}`,
-        FOLLOWS);
-    }
-    if (entered !== term) complain('enters-the-term-of-a-snapshot', {
-      text: `is in term ${entered}, but it must be in term ${term}`,
-      storedAs: `is in term ${entered}, and it must be ${term}`,
-    }, FOLLOWS);
-    if (leaderId !== 'S2') complain('knows-who-sent-the-snapshot', {
-      text: `has leaderId ${leaderId}, but it must be S2`,
-      storedAs: `has leaderId ${leaderId}, and it must be S2`,
-    }, FOLLOWS);
-    if (!isTimerNew) complain('snapshot-resets-the-timer', {
-      text: 'did not reset its election timer',
-      storedAs: 'let its election timer run, and must reset it',
-    }, FOLLOWS);
-    return;
+    return expectFollowing(state, {term, hasTaken, isTimerNew}, complain);
   }
   if (isTimerNew) complain('replaced-leader-resets-no-timer', 'reset its election timer', REPLACED);
   if (state.role !== role || state.leaderId !== before.leaderId) {
@@ -308,6 +284,41 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
       `is ${state.role} and follows ${state.leaderId ?? 'nobody'}`, REPLACED);
   }
   if (results !== undefined) expectRefusal(results, state.currentTerm, complain);
+}
+
+interface Heard {
+  readonly term: number;
+  /** If the follower took nothing from the snapshot, the network might as well have lost it. */
+  readonly hasTaken: boolean;
+  readonly isTimerNew: boolean;
+}
+
+const NOT_FOLLOWING: RuleId = 'follows-who-sends-a-snapshot';
+
+function expectFollowing(
+  state: ServerView['state'], {term, hasTaken, isTimerNew}: Heard, complain: Complain,
+): void {
+  const {role: now, currentTerm: entered, leaderId} = state;
+  if (now !== 'follower') complain(NOT_FOLLOWING, {
+    text: `is a ${now}, but it must be a follower`,
+    storedAs: `is ${now}, and it must be follower`,
+  }, FOLLOWS);
+  if (entered < term && !hasTaken) {
+    complain(NOT_FOLLOWING, `stayed in term ${entered}, but it must follow S2 in term ${term}`,
+      FOLLOWS);
+  }
+  if (entered !== term) complain('enters-the-term-of-a-snapshot', {
+    text: `is in term ${entered}, but it must be in term ${term}`,
+    storedAs: `is in term ${entered}, and it must be ${term}`,
+  }, FOLLOWS);
+  if (leaderId !== 'S2') complain('knows-who-sent-the-snapshot', {
+    text: `has leaderId ${leaderId}, but it must be S2`,
+    storedAs: `has leaderId ${leaderId}, and it must be S2`,
+  }, FOLLOWS);
+  if (!isTimerNew) complain('snapshot-resets-the-timer', {
+    text: 'did not reset its election timer',
+    storedAs: 'let its election timer run, and must reset it',
+  }, FOLLOWS);
 }
 
 function expectRefusal(results: InstallSnapshotResults, term: number, complain: Complain): void {
