@@ -119,7 +119,7 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
   },
   'W-one-task-alone': {
     mistake: 'numbers a single reduce task 1',
-    harms: 'progress',
+    harms: 'data',
     edits: [['return hash % reduces;', 'return reduces === 1 ? 1 : hash % reduces;']],
     caughtBy: ['after-the-end', 'single'],
     says: /The result (lacks|has the line)/,

@@ -36,7 +36,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-never-says-next': {
     mistake: 'makes the wanted configuration the current one at once',
-    harms: 'progress',
+    harms: 'data',
     edits: [['write({current, next: wanted}, version);',
              'write({current: wanted, next: null}, version);']],
     caughtBy: ['moves'],

@@ -67,7 +67,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-reads-the-clock': {
     mistake: 'notes the time of each command, which differs from server to server',
-    harms: 'nothing',
+    harms: 'data',
     edits: [[REMEMBERS, `${REMEMBERS}\n  Object.assign(data, {usedAtMs: Date.now()});`]],
     caughtBy: ['own-shards'],
     says: /uses `Date\.now`/,

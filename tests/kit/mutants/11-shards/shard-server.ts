@@ -67,7 +67,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-hands-on-once': {
     mistake: 'answers only the first mover that freezes a shard',
-    harms: 'progress',
+    harms: 'data',
     edits: [['  if (one.isServed && number > one.number) Object.assign(one, {number, isServed: ' +
              'false});\n' +
              '  return !one.isServed && number === one.number ? one.data : null;',
@@ -77,13 +77,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     says: /hands over nothing for shard \d, although it has/,
     golden: true,
   },
-  'G-counts-movers': {
-    mistake: 'notes in a frozen shard how often it was handed on',
-    harms: 'nothing',
+  'G-gives-its-values-away': {
+    mistake: 'keeps no values after it has handed a shard on, so the next mover gets none',
+    harms: 'data',
     edits: [['  return !one.isServed && number === one.number ? one.data : null;',
              '  if (one.isServed || number !== one.number || one.data === null) return null;\n' +
-             '  const {times = 0} = one.data as {times?: number};\n' +
-             '  return Object.assign(one.data, {times: times + 1});']],
+             '  const {data} = one;\n' +
+             '  one.data = {values: {}, sessions: {}};\n' +
+             '  return data;']],
     caughtBy: ['freeze-again'],
     says: /hands over different data for shard 0 than the first time/,
   },
@@ -149,7 +150,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-stays-frozen': {
     mistake: 'keeps a shard frozen when it comes back',
-    harms: 'progress',
+    harms: 'data',
     edits: [['  group.memory.shards[shard] = {number, isServed: true, data};',
              '  const isServed = group.memory.shards[shard]!.number === 0;\n' +
              '  group.memory.shards[shard] = {number, isServed, data};']],

@@ -391,7 +391,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   // leadershipEnded
   'c-answers-for-a-former-leader': {
     mistake: 'Lets its clients wait when it is deposed, and answers them when it leads again.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['waiter.term === term ?', 'this.raft.leaderId === this.raft.self ?'],
       ['    this.refuseWaiters(() => true);', '    // They may still be answered.'],

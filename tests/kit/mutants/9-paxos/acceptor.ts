@@ -66,7 +66,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-refuses-later-ballots': {
     mistake: 'takes part in earlier ballots only, because it compares the wrong way round',
-    harms: 'progress',
+    harms: 'data',
     edits: [['  const {state} = server;\n' +
              '  if (ballot < state.promised) return {type: \'Refused\', ballot, promised: ' +
              'state.promised};\n  promise(server, ballot);',
