@@ -101,11 +101,9 @@ export function notesOnTimes(
 ): readonly string[] {
   const due = labs.filter(({number}) => dueDatesIn(policy, number).length > 0);
   const timeless = submissionsWithoutTime(submissions, labs, policy);
-  const marked = (mark: boolean | undefined): readonly string[] =>
-    timeless.filter(({isMarkedLate}) => isMarkedLate === mark).map(({name}) => name);
+  const late = timeless.filter(({isMarkedLate}) => isMarkedLate === true).map(({name}) => name);
   // Without a late rule the kit takes nothing off, so the mark and the time make no difference.
-  const isMarkUsed = marked(undefined).length < timeless.length &&
-    lateRuleInWords(policy.late).length > 0;
+  const isMarkUsed = late.length > 0 && lateRuleInWords(policy.late).length > 0;
   const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
   if (!isMarkUsed) return [];
   return [
@@ -113,7 +111,7 @@ export function notesOnTimes(
       'late policy too, it takes a second penalty off these points: use only one of the two',
     ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
       'amount, which an extension covers. SpeedGrader shows the time: put it into a roster ' +
-      `(file, ${column}) and run this again, which grades nobody again`, marked(true)),
+      `(file, ${column}) and run this again, which grades nobody again`, late),
   ];
 }
 

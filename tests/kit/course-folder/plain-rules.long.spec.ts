@@ -127,10 +127,12 @@ describe('plain grade', () => {
     expect(taken()).to.have.length(5).and.include('Ada King (s1) 8');
   });
 
-  it('warns of Canvas\' own late policy only if the kit has one, too', async () => {
-    trial.write('class/lovelaceada_LATE_4100_9001_log.ts', '// 8');
+  it('warns of Canvas\' own late policy only if the kit has one, and work is late', async () => {
+    trial.write('class/moogben_4101_9002_log.ts', '// 7');
     const notes = async (more: object): Promise<string> =>
       (await grade('class', 1, {policy: policy(more)})).notes.join();
+    expect(await notes({})).to.not.include('second penalty');
+    trial.write('class/lovelaceada_LATE_4100_9001_log.ts', '// 8');
     expect(await notes({})).to.include('second penalty');
     expect(await notes({late: {}})).to.not.include('Canvas');
   });
