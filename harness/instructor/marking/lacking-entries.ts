@@ -26,9 +26,12 @@ export function findLackingMembers(grades: ClassGrades, lab: number): readonly L
   return students.flatMap(member => {
     if (member.grade.excused?.includes(lab)) return [];
     const checksum = countingChecksum(member.grade, lab);
+    // No submission counts for an excused partner, but she still holds the group's entries.
+    const sharesWork = ({grade}: SheetStudent): boolean =>
+      countingChecksum(grade, lab) === checksum || grade.excused?.includes(lab) === true;
     const entries = listMembers(grades, member, lab)
       .flatMap(person => studentByPerson.get(person) ?? [])
-      .filter(partner => partner !== member && countingChecksum(partner.grade, lab) === checksum)
+      .filter(partner => partner !== member && sharesWork(partner))
       .flatMap(({person}) => grades.entries.standing(person))
       .filter(entry => entry.lab === lab && isLacking(grades, member, entry));
     return entries.length === 0 ? [] : [{member, entries}];
