@@ -106,7 +106,7 @@ function addGradingCommands(course: Command): void {
     .action(lazily(load, 'courseMergeCommand'));
   addCourseCommand(course, 'report')
     .description('rewrite the reports, for example after you edit course.json or students.csv')
-    .argument('[labs]', 'write the files for upload of this lab (default: the lab graded last)')
+    .argument('[labs]', 'the lab to upload (default: the last one, and all labs in canvas.csv)')
     .option('--moodle <file>', 'fill in this fresh Moodle worksheet, and take extensions from it')
     .option('--anyway', 'accept an edit of the teams that gives graded work to other students, ' +
       'or a worksheet that seems to be for another lab')

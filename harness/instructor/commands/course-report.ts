@@ -44,7 +44,9 @@ export function reportCourse(course: CourseFolder, request: ReportRequest = {}):
   const {anyway = false} = request;
   const journal = new CourseJournal(course, {acceptsNewOwners: true});
   const labs = chooseLabs(request, journal);
-  const reporting = setUpLabReporting(course, request, labs);
+  const asked = setUpLabReporting(course, request, labs);
+  const labsRequest = request.labs === undefined ? {} : {labs, reported: labs};
+  const reporting = {...asked, files: {...asked.files, labsRequest}};
   const change = new CourseChange(course, {journal, reporting});
   const {moodle} = reporting.files;
   if (!anyway) refuseTeamEdit(course, change);

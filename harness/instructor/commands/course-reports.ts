@@ -77,12 +77,15 @@ export function findAllMatters(course: CourseFolder, grades: ClassGrades): reado
 function findGradebookMatters(
   course: CourseFolder, grades: ClassGrades, writing?: AskedUploads,
 ): readonly Matter[] {
-  const {moodle, uploadLabs} = writing ?? {};
+  const {moodle, uploadLabs, labsRequest} = writing ?? {};
   try {
     const options = reportingOptionsFor(course);
     const format = [...options.format ?? [], ...moodle === undefined ? [] : ['moodle']];
     const reporting = setUpReporting({...options, format, dryRun: true});
-    const files = {...reporting.files, ...moodle && {moodle}, ...uploadLabs && {uploadLabs}};
+    const files = {
+      ...reporting.files, ...moodle && {moodle}, ...uploadLabs && {uploadLabs},
+      ...labsRequest && {labsRequest},
+    };
     const isWriting = writing !== undefined && writing.keepsWorksheet !== true;
     return findUploadMatters({...reporting, files}, grades, {isWriting});
   } catch (error) {

@@ -51,7 +51,8 @@ export interface Reporting {
   readonly makers: readonly ReportMaker[];
   readonly files: Pick<
     ReportContext,
-    'canvas' | 'moodle' | 'uploadLabs' | 'keepsWorksheet' | 'questions' | 'course' | 'readFiles'>;
+    | 'canvas' | 'moodle' | 'uploadLabs' | 'labsRequest' | 'keepsWorksheet' | 'questions'
+    | 'course' | 'readFiles'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }

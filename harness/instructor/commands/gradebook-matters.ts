@@ -6,15 +6,17 @@
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, hasConfirmed, identifyPeople, listHolders} from '../points/confirmations';
+import {hasConfirmed, listHolders} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
+import {CanvasLabs} from '../reports/canvas-labs';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
-import {findTeam, formerWords, IN_TEXT, listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter} from '../reports/matters';
 import {ownReports} from '../reports/report-files';
 import {ReportMemory} from '../reports/report-memory';
+import {findUploadCode} from '../reports/upload-code';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import type {UploadNote} from '../reports/upload-note';
 import type {Reporting} from './grade-reporting';
@@ -47,17 +49,8 @@ function ignoreImportFault(matter: Matter): Matter {
 
 /** Staff may have settled these on the platform, where the kit cannot see it. */
 function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
-  return matters.flatMap(({facts = [], formerFacts = facts, ...matter}) => {
-    if (matter.code !== undefined) return matter;
-    const {text, labs, submissions = []} = matter;
-    const names = submissions.flat();
-    const team = names.flatMap(submission => findTeam({submission, labs: labs ?? []}, grades));
-    // The numbers in these texts are facts, but the names of rows are not.
-    const words = names.reduce((rest, name) => rest.replace(name, ''), text);
-    const code = doubtCode({
-      kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
-      former: [...formerWords(matter), ...formerFacts],
-    }, listHolders(grades));
+  return matters.flatMap(matter => {
+    const code = matter.code ?? findUploadCode(matter, grades);
     return code === undefined ? [] : {...matter, code};
   });
 }
@@ -82,6 +75,7 @@ function tryUploads(
     ...files, ...findUploads(classGrades, askedLabs),
     policy, kit, tell, memory: new ReportMemory(ownReports(outFolder)),
     canvasWork: findCanvasWork(classGrades),
+    canvasLabs: new CanvasLabs(readUploadNote(outFolder).canvasLabs, files.labsRequest),
   };
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);

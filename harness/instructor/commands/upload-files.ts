@@ -13,6 +13,7 @@ import {coveredTime} from '../points/lateness';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
+import type {UploadNote} from '../reports/upload-note';
 
 export interface UploadFiles {
   /** These words follow "Upload". */
@@ -50,7 +51,8 @@ export function findUploadFiles(
     return {shown: '', labs: dueLabs, instead: order + adviseWorksheets(grades, dueLabs)};
   }
   if (gradebook === undefined) return zip === undefined ? undefined : {shown: zip};
-  const file = `${outShown}/${gradebook}${gradebook === 'moodle.csv' ? nameLeftOut(grades) : ''}`;
+  const remark = gradebook === 'moodle.csv' ? nameLeftOut(grades) : nameOmitted(note);
+  const file = `${outShown}/${gradebook}${remark}`;
   const files = zip === undefined ? file : `${file} and ${zip}`;
   return {shown: files + adviseOtherWorksheets(grades, worksheetLabs)};
 }
@@ -96,6 +98,11 @@ function adviseWorksheets(grades: ClassGrades, labs: readonly number[]): string 
 
 function adviseOtherWorksheets(grades: ClassGrades, labs: readonly number[]): string {
   return labs.length === 0 ? '' : `. ${adviseWorksheets(grades, labs)}`;
+}
+
+function nameOmitted({canvasLabs}: UploadNote): string {
+  const {omitted = []} = canvasLabs ?? {};
+  return omitted.length === 0 ? '' : ` (without the unchanged ${nameLabs(omitted)})`;
 }
 
 function nameLeftOut(grades: ClassGrades): string {

@@ -7,17 +7,21 @@ import {computedOnce} from '../../system/computed-once';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
+import type {Matter} from './formats/report-maker';
+import {findUploadCode} from './upload-code';
 
 /** Each function asks about all labs if it is given none. */
 export interface CanvasWork {
-  /** Lists the groups of grades whose students are partners. Each has at least two. */
+  /** Lists the groups of grades whose students are partners. They may share one grade. */
   listPartners(lab?: number): readonly (readonly Grade[])[];
   /** True if a download has had a copy of a team's upload for each member. */
   isGradedIndividually(lab?: number): boolean;
   isMarkedLate(grade: Grade, lab?: number): boolean;
+  hasConfirmed(matter: Matter): boolean;
 }
 
-export function findCanvasWork({grades, people, rowOf}: ClassGrades): CanvasWork {
+export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
+  const {grades, people, rowOf} = classGrades;
   const gradeByPerson = computedOnce(() => new Map(grades.flatMap(grade =>
     (rowOf(grade)?.people ?? []).map(person => [person, grade] as const))));
   const listTeams = (lab?: number): readonly (readonly Person[])[] => [
@@ -26,13 +30,13 @@ export function findCanvasWork({grades, people, rowOf}: ClassGrades): CanvasWork
       .map(({owners}) => owners),
   ];
   return {
-    listPartners: lab => listTeams(lab)
-      .map(team => [...new Set(team.flatMap(person => gradeByPerson().get(person) ?? []))])
-      .filter(partners => partners.length > 1),
+    listPartners: lab => listTeams(lab).filter(team => team.length > 1)
+      .map(team => [...new Set(team.flatMap(person => gradeByPerson().get(person) ?? []))]),
     isGradedIndividually: lab => people.parts.some(({handIn: {assignment, stated}}) =>
       includesLab(assignment, lab) && stated.platformName?.isCopiedPerMember === true),
     isMarkedLate: (grade, lab) => (rowOf(grade)?.handIns ?? []).some(({assignment, stated}) =>
       includesLab(assignment, lab) && stated.isMarkedLate === true),
+    hasConfirmed: matter => findUploadCode(matter, classGrades) === undefined,
   };
 }
 

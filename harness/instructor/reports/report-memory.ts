@@ -1,7 +1,7 @@
 /**
  * The marks that the reports have put into gradebooks so far.
  *
- * Promises: no grade depends on them. Without them there are more warnings about gradebooks.
+ * Promises: no grade depends on them. Without them, an upload names a mark and does not clear it.
  * Read next: reports.ts; ./formats/upload.ts.
  */
 import crypto from 'node:crypto';

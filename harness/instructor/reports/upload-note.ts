@@ -1,5 +1,5 @@
 /**
- * Notes which labs the worksheet and the feedback.zip in a course's results are for.
+ * Notes which labs canvas.csv, the worksheet and feedback.zip in a course's results are for.
  *
  * The note also has the worksheet's warnings, because the kit does not keep Moodle's export.
  * Promises: no grade depends on it. A file that has left the results has no entry when it is read.
@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
+import type {LabsNote} from './canvas-labs';
 import type {AskedUploads, Matter} from './formats/report-maker';
 import {locateReports} from './held-uploads';
 import {listLatestLabs} from './lab-downloads';
@@ -28,6 +29,8 @@ export interface UploadNote {
   readonly [FEEDBACK_FILE]?: Pick<NotedFile, 'labs'> | undefined;
   /** These labs were named to `course report`. */
   readonly askedLabs?: readonly number[] | undefined;
+  /** This stays while the results have no canvas.csv, because it also tells of earlier files. */
+  readonly canvasLabs?: LabsNote | undefined;
 }
 
 interface WrittenReports {
@@ -35,6 +38,7 @@ interface WrittenReports {
   readonly matters: readonly Matter[];
   readonly zipLabs: readonly number[];
   readonly asked: AskedUploads;
+  readonly canvasLabs: LabsNote | undefined;
 }
 
 function findWorksheetLabs(
@@ -46,7 +50,8 @@ function findWorksheetLabs(
 
 /** @throws CannotWrite */
 export function noteUploads(
-  outFolder: string, grades: ClassGrades, {names, matters, zipLabs, asked}: WrittenReports,
+  outFolder: string, grades: ClassGrades,
+  {names, matters, zipLabs, asked, canvasLabs}: WrittenReports,
 ): void {
   const worksheet = {
     labs: findWorksheetLabs(grades, asked),
@@ -57,6 +62,7 @@ export function noteUploads(
     [WORKSHEET_FILE]: names.has(WORKSHEET_FILE) ? worksheet : kept[WORKSHEET_FILE],
     [FEEDBACK_FILE]: names.has(FEEDBACK_FILE) ? {labs: zipLabs} : undefined,
     askedLabs: asked.uploadLabs,
+    canvasLabs,
   };
   const text = JSON.stringify(note);
   const file = path.join(outFolder, NOTE_FILE);
@@ -71,6 +77,7 @@ export function readUploadNote(outFolder: string): UploadNote {
       [WORKSHEET_FILE]: isThere(WORKSHEET_FILE) ? note[WORKSHEET_FILE] : undefined,
       [FEEDBACK_FILE]: isThere(FEEDBACK_FILE) ? note[FEEDBACK_FILE] : undefined,
       askedLabs: note.askedLabs,
+      canvasLabs: note.canvasLabs,
     };
   } catch {
     return {};

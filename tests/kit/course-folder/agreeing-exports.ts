@@ -87,13 +87,15 @@ export class Exports {
     return this.findLine(TOTALS, who)['note'] === 'Held back.';
   }
 
-  /** Returns the cells of the labs and of the total. Moodle's dash is an empty cell. */
+  /** Returns the cells of the labs and of the total. A dash and an excuse are empty cells. */
   private readPoints(gradebook: Gradebook, who: number): readonly string[] {
-    const line = this.findLine(gradebook, who);
+    const line = gradebook.file === 'canvas.csv'
+      ? this.trial.readCanvasRows().find(row => row[gradebook.emailTitle] === emailOf(who)) ?? {}
+      : this.findLine(gradebook, who);
     const labTitles = LABS.map(lab =>
       Object.keys(line).find(title => title.startsWith(`${gradebook.labWord} ${lab}`)) ?? '');
     const cells = [...labTitles, gradebook.totalTitle].map(title => line[title] ?? '');
-    return cells.map(cell => (cell === '-' ? '' : cell));
+    return cells.map(cell => (cell === '-' || cell === 'EX' ? '' : cell));
   }
 
   private findLine({file, emailTitle}: typeof GRADES, who: number): Line {

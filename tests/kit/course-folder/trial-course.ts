@@ -24,6 +24,11 @@ import type {GradeRequest} from '../../../harness/instructor/commands/course-gra
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
 import type {RegradeRequest} from '../../../harness/instructor/commands/course-regrade';
 import type {Grading} from '../../../harness/instructor/commands/grade';
+import {reportingOptionsFor} from '../../../harness/instructor/commands/course-reports';
+import {setUpReporting} from '../../../harness/instructor/commands/grade-reporting';
+import {classGradesInFolder} from '../../../harness/instructor/points/class-grades';
+import {canvas} from '../../../harness/instructor/reports/formats/canvas';
+import {readUploadNote} from '../../../harness/instructor/reports/upload-note';
 import {checksumOf} from '../../../harness/submission/checksum';
 import type {GradedTexts} from '../../../harness/submission/checksum';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -31,6 +36,7 @@ import {foundLab, foundLine} from '../grade/run/made-grades';
 import {makeScratchFolder} from '../submission/scratch-folder';
 import {beginShortcuts, endShortcuts} from './trial-shortcuts';
 
+type Row = Record<string, string>;
 type Corrections = Readonly<Record<number, number>>;
 
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
@@ -137,6 +143,10 @@ export async function printedBy(command: () => unknown): Promise<string> {
   }
 }
 
+function readRows(text: string): readonly Row[] {
+  return parse<Row>(text, {columns: true, relax_column_count: true});
+}
+
 export class TrialCourse {
   readonly root = makeScratchFolder('flotilla-trial-');
   folder = path.join(this.root, 'course');
@@ -206,12 +216,24 @@ export class TrialCourse {
       regradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
   }
 
+  /** Reads canvas.csv. The labs that it omits come from a whole file, which is made in memory. */
+  readCanvasRows(): readonly Row[] {
+    const rows = readRows(this.read('results/canvas.csv'));
+    const course = this.open();
+    if (!readUploadNote(course.resultsFolder).canvasLabs?.omitted.length) return rows;
+    const {grades, run: {policy, kit}} = classGradesInFolder(course.resultsFolder)!;
+    const {files} = setUpReporting(reportingOptionsFor(course));
+    const whole = canvas.write(grades, {...files, policy, kit, tell: () => undefined});
+    const missing = readRows(String(whole.get('canvas.csv')));
+    return [...new Set([...missing, ...rows].map(row => row['ID']))].map(id =>
+      ({...missing.find(row => row['ID'] === id), ...rows.find(row => row['ID'] === id)}));
+  }
+
   /** The cells of labs 1 to 3 and the total, by the student's id: '8,,,8'. */
   gradebook(): Readonly<Record<string, string>> {
-    const read = (file: string): readonly Record<string, string>[] =>
-      parse(this.read(file), {columns: true, relax_column_count: true}) as Record<string, string>[];
-    const upload = read('results/canvas.csv');
-    return Object.fromEntries(read('students.csv').slice(1).map(({'SIS User ID': id}) => {
+    const upload = this.readCanvasRows();
+    const students = readRows(this.read('students.csv')).slice(1);
+    return Object.fromEntries(students.map(({'SIS User ID': id}) => {
       const row = upload.find(cells => cells['SIS User ID'] === id);
       return [id, ['Lab 1 (91)', 'Lab 2 (92)', 'Lab 3 (93)', 'Raft'].map(at => row?.[at]).join()];
     }));

@@ -3,27 +3,21 @@
  *
  * Promises: no points change. A setting of Canvas holds for a whole assignment, so one confirmation
  * settles a doubt about it for the lab.
- * Read next: canvas.ts, which fills the cells; ../canvas-work.ts.
+ * Read next: canvas-column.ts, which fills the cells; ../canvas-work.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import type {Grade} from '../../points/grade';
 import {confirmableMatter, summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
-import {isTotal, listed, mostOf, surePoints} from './match-students';
-import type {StudentRow} from './match-students';
-import type {CanvasColumn, Matter, ReportContext} from './report-maker';
-import {labsOfPart, numberInCell, partInWords} from './upload';
-
-/** A student's cell, as the export has it. */
-export interface ExportedCell {
-  readonly student: StudentRow;
-  readonly grade: Grade;
-  readonly mark: string;
-}
+import {isTotal, listed} from './match-students';
+import type {CanvasColumn, GradePart, Matter, ReportContext} from './report-maker';
+import {EXCUSED, numberInCell, partInWords, toItem} from './upload';
+import type {Cell} from './upload';
 
 export interface FilledColumn {
   readonly column: CanvasColumn;
-  readonly cells: readonly ExportedCell[];
+  readonly cells: readonly Cell[];
   /** These cells have a lower mark than the kit's, and Canvas marks their work LATE. */
   readonly lowered: readonly MatterItem[];
   /** The grades of the whole class. */
@@ -35,9 +29,6 @@ interface Doubt {
   readonly items: readonly MatterItem[];
   readonly words: CountedWords;
   readonly remedy: string;
-}
-
-interface LabDoubt extends Doubt {
   /** The condition under which staff may confirm it. */
   readonly ifHarmless: string;
 }
@@ -46,7 +37,7 @@ const INDIVIDUAL_BOX = '"Assign Grades to Each Student Individually"';
 
 export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext): void {
   const {column, grades} = filled;
-  const forLab = (name: string, doubt: LabDoubt): readonly Matter[] => {
+  const forLab = (name: string, doubt: Doubt): readonly Matter[] => {
     // Only a course can confirm a doubt.
     if (context.canvas?.isForTerm !== true) return toMatters(doubt);
     const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
@@ -56,17 +47,23 @@ export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext):
   const matters = [
     ...forLab('graded individually', findUnequalPartners(filled, context)),
     ...forLab('late policy of Canvas', describeLowered(filled)),
-    ...toMatters(findUnexcused(filled)),
   ];
   for (const {text, ...gist} of matters) (context.warn ?? context.tell)(text, gist);
 }
 
+/** Returns undefined for a cell that is left alone. */
+export function textForCanvas({decision}: Cell): string | undefined {
+  if (decision.kind === 'points') return String(decision.points);
+  return {'excused': EXCUSED, 'cleared': '', 'left alone': undefined}[decision.kind];
+}
+
 /** True if Canvas's own late policy may be why the export has this mark instead of the points. */
 export function mayBeLatePolicy(
-  {grade, mark}: ExportedCell, column: CanvasColumn, context: ReportContext,
+  {grade, part, mark, decision}: Cell, context: ReportContext,
 ): boolean {
-  return isAssignmentOfWork(column, context) && numberInCell(mark) < surePoints(grade, column)! &&
-    context.canvasWork?.isMarkedLate(grade, column.lab) === true;
+  return isAssignmentOfWork(part, context) && decision.kind === 'points' &&
+    numberInCell(mark) < decision.points &&
+    context.canvasWork?.isMarkedLate(grade!, part.lab) === true;
 }
 
 function toMatters({what, items, words, remedy}: Doubt): readonly Matter[] {
@@ -76,26 +73,37 @@ function toMatters({what, items, words, remedy}: Doubt): readonly Matter[] {
 }
 
 /** Students hand nothing in to the assignments for an exam or for the total of a term. */
-function isAssignmentOfWork(column: CanvasColumn, {canvas}: ReportContext): boolean {
+function isAssignmentOfWork(column: GradePart, {canvas}: ReportContext): boolean {
   return column.lab !== undefined || isTotal(column) && canvas?.isForTerm !== true;
 }
 
-function findUnequalPartners({column, cells}: FilledColumn, context: ReportContext): LabDoubt {
+/** The text that a cell should have after the upload, with one spelling for each number. */
+function markAfterUpload(cell: Cell): string {
+  const mark = textForCanvas(cell) ?? cell.mark.toUpperCase();
+  return Number.isNaN(numberInCell(mark)) ? mark : String(numberInCell(mark));
+}
+
+/**
+ * A number or an empty cell reaches every partner who is not excused, even one without a row. A row
+ * that the file has for another column repeats the export here, so any cell may be sent.
+ */
+function listOverwritten(team: readonly Cell[]): readonly Cell[] {
+  const reached = team.filter(cell => markAfterUpload(cell) !== EXCUSED);
+  const released = reached.filter(({grade}) => grade?.held === undefined);
+  // A grade that is held back has no points to compare, but its mark must not be cleared.
+  const partners = released.some(cell => markAfterUpload(cell) === '') ? reached : released;
+  return new Set(partners.map(markAfterUpload)).size < 2 ? [] : partners;
+}
+
+function findUnequalPartners({column, cells}: FilledColumn, context: ReportContext): Doubt {
   const {canvasWork} = context;
-  const written = new Set(cells.filter(({mark}) => !/^(?:EX|N\/A)$/i.test(mark))
-    .map(({grade}) => grade.submission));
   const isInDoubt = isAssignmentOfWork(column, context) &&
     canvasWork?.isGradedIndividually(column.lab) === false;
-  const items = (isInDoubt ? canvasWork.listPartners(column.lab) : []).flatMap(team => {
-    const partners = team.filter(grade =>
-      written.has(grade.submission) && surePoints(grade, column) !== undefined);
-    if (new Set(partners.map(grade => surePoints(grade, column))).size < 2) return [];
-    return partners.map(grade => {
-      const {student} = cells.find(cell => cell.grade.submission === grade.submission)!;
-      const shown = `${student.shown} has ${surePoints(grade, column)}`;
-      return {shown, submission: grade.submission, ...labsOfPart(column)};
-    });
-  });
+  const cellsByName = groupedBy(cells, ({grade}) => grade?.submission);
+  const items = (isInDoubt ? canvasWork.listPartners(column.lab) : [])
+    .map(team => team.flatMap(({submission}) => cellsByName.get(submission) ?? []))
+    .flatMap(listOverwritten)
+    .map(cell => toItem(cell, `${cell.student.shown} has ${markAfterUpload(cell) || 'none'}`));
   return {
     what: `partners have different points in ${partInWords(column)}. Unless the box ` +
       `${INDIVIDUAL_BOX} is ticked, Canvas gives a whole group the points of its last row`,
@@ -106,7 +114,7 @@ function findUnequalPartners({column, cells}: FilledColumn, context: ReportConte
   };
 }
 
-function describeLowered({column, lowered}: FilledColumn): LabDoubt {
+function describeLowered({column, lowered}: FilledColumn): Doubt {
   return {
     what: `replaces lower marks of LATE students in ${partInWords(column)}. These may come from ` +
       'Canvas\'s own late policy, which would take its penalty off again after the upload',
@@ -115,20 +123,5 @@ function describeLowered({column, lowered}: FilledColumn): LabDoubt {
       'lower marks may be from Canvas\'s late policy'],
     remedy: 'Use the late policy of Canvas or of the kit, and not both',
     ifHarmless: 'If Canvas\'s policy explains these marks',
-  };
-}
-
-function findUnexcused({column: {lab}, cells, grades}: FilledColumn): Doubt {
-  const isGraded = lab !== undefined && mostOf(grades, {lab}) > 0;
-  const items = (isGraded ? cells : [])
-    .filter(({mark, grade}) => mark.toUpperCase() === 'EX' && !grade.excused?.includes(lab!))
-    .map(({student, grade: {submission}}) => ({shown: student.shown, submission, labs: [lab!]}));
-  return {
-    what: `Canvas says EX in lab ${lab}, but the kit does not excuse these students, so the lab ` +
-      'counts in their totals',
-    items,
-    words: ['student is excused only in Canvas', 'students are excused only in Canvas'],
-    remedy: `To excuse a student, add "ID": {"excused": [${lab}]} to the students in course.json ` +
-      'or the policy. Otherwise remove EX in Canvas, and export the gradebook again',
   };
 }

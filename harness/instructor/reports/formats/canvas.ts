@@ -3,10 +3,8 @@
  *
  * Canvas makes a new assignment of a title it does not know and a new student of a row it cannot
  * place, so nothing is written but cells of columns and rows that Canvas itself has written.
- * Promises: an excused student (EX) stays excused; a student
- * whose submission was refused, or who has none, keeps what they have; whoever could not be placed
- * is told.
- * Read next: upload.ts; moodle.ts.
+ * Promises: whoever could not be placed is told.
+ * Read next: canvas-column.ts; upload.ts; moodle.ts.
  */
 import {allLabs} from '../../../scenario/labs';
 import {HOW_TO_CONFIRM, doubtCode} from '../../points/confirmations';
@@ -17,13 +15,11 @@ import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
 import {IN_TEXT, listShown, summarizeItems} from '../matters';
-import type {MatterItem} from '../matters';
-import {mayBeLatePolicy, warnOfCanvasRules} from './canvas-doubts';
-import type {ExportedCell} from './canvas-doubts';
+import {fillColumn} from './canvas-column';
 import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {
-  isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
+  isTotal, listed, matchStudents, membersOf, mostOf, tellDoubts, tellExcused, tellKept,
   tellUnmatched, whyUncounted,
 } from './match-students';
 import type {Matched, StudentRow} from './match-students';
@@ -47,10 +43,7 @@ const UNCOUNTED_COLUMN: MatterGist = {
   headline: '1 column in Canvas gets no points',
   remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
 };
-const NOT_ASSIGNED = {
-  words: ['student is not assigned in Canvas', 'students are not assigned in Canvas'],
-  remedy: 'Assign it to them in Canvas, and export the gradebook again',
-} as const;
+const UPLOAD = {file: 'canvas.csv', importer: {canExcuse: true, canClear: true}};
 
 export const canvas: ReportMaker = {
   name: 'canvas',
@@ -74,31 +67,27 @@ function filledIn(
 ): Buffer {
   const {tell} = context;
   const table = readGradebook(text, FORM);
-  const upload = new Upload(table, 'canvas.csv', context);
+  const upload = new Upload(table, UPLOAD, context);
   for (const note of table.notes) tell(note);
   const students = studentsIn(table);
   const matched = matchStudents(grades, students, name => rowsOfDownload(students, name));
   repairIds(table, students, matched);
   for (const column of columns) {
     const position = columnNamed(table, column);
+    const title = table.header[position]!;
+    const cells = students.map(student => upload.decide(
+      {student, grade: matched.grades.get(student.row), column: position, part: column}));
+    fillColumn(upload, {column, title, cells, grades}, context);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
       tell(`canvas.csv: ${why}`, UNCOUNTED_COLUMN);
       continue;
     }
-    warnOfIgnoredTitle(upload, {...column, title: table.header[position]!});
-    const cells = students.flatMap(student => {
-      const grade = matched.grades.get(student.row);
-      const mark = table.cell(student.row, position).toUpperCase();
-      return grade === undefined ? [] : {student, grade, mark};
-    });
-    const {excused, lowered} = fillColumn(upload, {column, position, cells}, context);
-    warnOfCanvasRules({column, cells, lowered, grades}, context);
+    warnOfIgnoredTitle(upload, {...column, title});
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
     }
-    if (excused.length > 0) tell(`canvas.csv: left excused (EX): ${listed(excused)}`);
     const most = mostOf(grades, column);
     const possible = table.cell(possibleRow(table), position);
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
@@ -111,38 +100,8 @@ function filledIn(
   const known = isForTerm ? grades.flatMap(studentsOf) : students.map(({student}) => student);
   tellLoneMembers(matched, students,
     {...context, canConfirm: isForTerm === true, key: chooseRosterKey(known)});
-  tellWhoIsLeftOut(matched, tell);
+  tellWhoIsLeftOut(matched, upload, tell);
   return upload.write(students, IDENTITY_TITLES);
-}
-
-interface ExportedColumn {
-  readonly column: CanvasColumn;
-  readonly position: number;
-  readonly cells: readonly ExportedCell[];
-}
-
-/** Returns the students who stay excused, and the marks that Canvas may have lowered itself. */
-function fillColumn(
-  upload: Upload, {column, position, cells}: ExportedColumn, context: ReportContext,
-): {readonly excused: readonly string[]; readonly lowered: readonly MatterItem[]} {
-  const excused: string[] = [];
-  const unassigned: MatterItem[] = [];
-  const lowered: MatterItem[] = [];
-  for (const exported of cells) {
-    const {student, grade, mark} = exported;
-    const points = surePoints(grade, column);
-    if (points === undefined) continue;
-    const cell = {
-      column: position, part: column, submission: grade.submission,
-      ...mayBeLatePolicy(exported, column, context) ? {replaced: lowered} : {},
-    };
-    if (mark === 'EX') excused.push(cell.submission);
-    else if (mark !== 'N/A') upload.fill(student, cell, String(points));
-    else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
-  }
-  upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-    unassigned, NOT_ASSIGNED);
-  return {excused, lowered};
 }
 
 function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
@@ -154,8 +113,8 @@ function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
   upload.warn(text, {headline, remedy: IN_TEXT, ...labsOfPart(column)});
 }
 
-function tellWhoIsLeftOut(matched: Matched, tell: ReportContext['tell']): void {
-  tellKept(matched, 'canvas.csv', tell);
+function tellWhoIsLeftOut(matched: Matched, upload: Upload, tell: ReportContext['tell']): void {
+  tellKept(upload.listUntouched(matched), 'canvas.csv', tell);
   const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
   tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
 }

@@ -23,7 +23,8 @@ import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade,
-  'submission' | 'student' | 'students' | 'handedInNothing' | 'adjustments' | 'columns' | 'missed'>;
+  | 'submission' | 'student' | 'students' | 'handedInNothing' | 'missed' | 'excused'
+  | 'adjustments' | 'columns' | 'override' | 'quiz' | 'hunt'>;
 
 /** What a row says of its student. */
 export interface StudentRow {
@@ -62,8 +63,6 @@ export function matchStudents<One extends HandedIn>(
   const findRows = rowSearch(members, rows, rowsOfDownload);
   const wanted = new Map<number, Member<One>[]>();
   const unmatched: string[] = [];
-  const isIdle = ({grade: {handedInNothing, adjustments, columns}}: Member): boolean =>
-    handedInNothing === true && (adjustments ?? columns) === undefined;
   for (const member of members.filter(member => !isIdle(member))) {
     const found = findRows(member);
     if (found.length === 0) unmatched.push(shownMember(member));
@@ -74,16 +73,29 @@ export function matchStudents<One extends HandedIn>(
     if (claims.every(({grade}) => grade === claims[0]!.grade)) matched.set(row, claims[0]!);
     else unmatched.push(...claims.map(shownMember));
   }
-  // A 0 for missing work goes only into a row that no submission may belong to.
-  for (const member of members.filter(one => isIdle(one) && one.grade.missed !== undefined)) {
+  // A student without work or points gets only a row that no submission may belong to.
+  const idle = members.filter(isIdle).toSorted((a, b) => Number(hasNews(a)) - Number(hasNews(b)));
+  for (const member of idle) {
     for (const {row} of findRows(member)) if (!wanted.has(row)) matched.set(row, member);
   }
+  const withNews = new Map([...matched].filter(([, member]) => hasNews(member)));
   return {
     grades: new Map([...matched].map(([row, {grade}]) => [row, grade])),
     unmatched: [...new Set(unmatched)],
-    withoutGrade: rows.filter(({row}) => !matched.has(row)),
-    doubtful: findDoubtfulRows(matched, rows),
+    withoutGrade: rows.filter(({row}) => !withNews.has(row)),
+    doubtful: findDoubtfulRows(withNews, rows),
   };
+}
+
+function isIdle({grade}: Member): boolean {
+  const {handedInNothing, adjustments, columns, override, quiz, hunt} = grade;
+  return handedInNothing === true &&
+    (adjustments ?? columns ?? override ?? quiz?.answers ?? hunt?.answers) === undefined;
+}
+
+/** True if the student has points, a 0 or an excuse. */
+function hasNews(member: Member): boolean {
+  return !isIdle(member) || (member.grade.missed ?? member.grade.excused) !== undefined;
 }
 
 /** A gradebook may use other ids than the course. They count only if some student's id agrees. */
@@ -251,12 +263,15 @@ export function tellUnmatched(
   }
 }
 
-/** A refusal takes no points away, and neither does an error of the grader or a grade held back. */
-export function tellKept({grades}: Matched, where: string, tell: (line: string) => void): void {
-  const all = [...new Set(grades.values())];
+/** Names the submissions that are held back, were refused, or met an error of the grader. */
+export function tellKept(
+  untouched: readonly Grade[], where: string, tell: (line: string) => void,
+): void {
+  const all = [...new Set(untouched)];
   tellHeld(all, where, tell);
   const kept = all.filter(grade =>
-    grade.held === undefined && gradebookPoints(grade) === undefined);
+    grade.held === undefined && grade.handedInNothing !== true &&
+    gradebookPoints(grade) === undefined);
   if (kept.length === 0) return;
   tell(`${where}: left unchanged, because nothing was graded: ` + listed(kept.map(grade =>
     `${grade.submission}${grade.refused === undefined ? '' : ' (refused)'}`)));
@@ -296,7 +311,7 @@ export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart
 /** A gradebook's total is out of the same points for everybody, and theirs is out of fewer. */
 export function tellExcused({grades}: Matched, where: string, tell: (line: string) => void): void {
   const excused = new Set([...grades.values()]
-    .filter(one => one.excused !== undefined && one.held === undefined));
+    .filter(one => one.excused !== undefined && gradebookPoints(one) !== undefined));
   if (excused.size === 0) return;
   tell(`${where}: excused from a lab, so the total is out of fewer points: ` +
     listed([...excused].map(({submission, pointsMost}) => `${submission} (${pointsMost})`)));

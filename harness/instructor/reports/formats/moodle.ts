@@ -1,44 +1,35 @@
 /**
  * Moodle: a CSV for its grade import, and its offline grading worksheet filled in.
  *
- * Promises: the import file has a row for each student who is known and has a grade, and for nobody
- * else; a worksheet gets a grade only where Moodle says it can be changed;
- * a refusal changes nothing; whoever could not be placed is told.
- * Read next: docs/formats.md, for what to choose in Moodle.
+ * Promises: a worksheet gets a grade only where Moodle says it can be changed. It gets only
+ * numbers, because Moodle reads "EX" and "-" as 0. Whoever could not be placed is told.
+ * Read next: moodle-import.ts; docs/formats.md, for what to choose in Moodle.
  */
-import {stringify} from 'csv-stringify/sync';
-import {counted} from '../../../world/text-layout';
-import {columnsOfClass, extrasOfClass} from '../../points/extras';
-import {gradebookPoints} from '../../points/grade';
-import type {Grade, Student} from '../../points/grade';
+import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
-import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
-import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
-import {labsOf} from './grades-csv';
 import {
-  isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellHeld,
-  tellKept, tellUnmatched, whyUncounted,
+  isTotal, listed, matchStudents, mostOf, tellDoubts, tellExcused, tellKept, tellUnmatched,
+  whyUncounted,
 } from './match-students';
+import {ABOVE_MAXIMUM, importFile} from './moodle-import';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
-import {haveNoNameInCommon} from './name-keys';
-import {plainCell} from './plain-text';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
-import {listCountingLabs} from './totals-csv';
-import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
+import {labsOfPart, numberInCell, staysDifferent, Upload} from './upload';
 
+const GRADED_AT = 'Last modified (grade)';
 /** Moodle refuses a worksheet without the time of the last grade. */
-const IDENTITY_TITLES = [
-  'Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Maximum Grade',
-  'Last modified (grade)',
-];
+const IDENTITY_TITLES =
+  ['Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Maximum Grade', GRADED_AT];
+/** Moodle skips an empty cell. */
+const UPLOAD = {file: 'moodle-worksheet.csv', importer: {canExcuse: false, canClear: false}};
 
+const CANNOT_CLEAR = 'A worksheet cannot clear a grade. To keep one, adjust the points. ' +
+  'Otherwise clear it in Moodle';
 const LOCKED = ['grade is locked in Moodle', 'grades are locked in Moodle'] as const;
-const ABOVE_MAXIMUM =
-  ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
 
 export const moodle: ReportMaker = {
   name: 'moodle',
@@ -57,104 +48,12 @@ export function checkMoodle({text}: MoodleWorksheet): void {
   columnsOf(table);
 }
 
-function hasWork(grade: Grade, lab: number): boolean {
-  return gradebookPoints(grade, lab) !== undefined && !grade.missed?.includes(lab);
-}
-
-function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext): string {
-  const isKnown = (student: Student | undefined): student is Student =>
-    student?.email !== undefined || student?.id !== undefined;
-  const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
-  tellHeld(grades, 'moodle.csv', tell);
-  const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
-  const remedy = hasMoodleName(unknown.map(({submission}) => submission))
-    ? `Grade the download again, and give ${GIVE_WORKSHEET}, or else a roster (--roster)`
-    : 'Give the e-mails in the class list or in a roster (--roster)';
-  if (unknown.length > 0) {
-    const gist = summarizeItems(unknown.map(({submission}) => ({submission})),
-      ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']);
-    tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
-      'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)), {...gist, remedy});
-  }
-  const labs = labsOf(graded);
-  const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
-    hasWork(grade, lab) && mayBeOf(student, grade));
-  const rows = graded.filter(({maybeAlso}) => maybeAlso === undefined)
-    .flatMap(grade => membersOf(grade).filter(isKnown).map(student => ({grade, student})));
-  const [lost, sure] = [true, false].map(wanted => rows.filter(row => wanted === labs
-    .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
-  tellDoubts(graded, 'moodle.csv', tell);
-  if (lost!.length > 0) {
-    const gist = summarizeItems(lost!.map(({grade: {submission}}) => ({submission})),
-      ['student is missing from moodle.csv', 'students are missing from moodle.csv']);
-    tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
-      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, {...gist, remedy});
-  }
-  return importTable(sure!, graded, (line, gist) => warn(`moodle.csv: ${line}`, gist));
-}
-
-function importTable(
-  rows: readonly Row[], graded: readonly Grade[], warn: ReportContext['tell'],
-): string {
-  const parts: readonly (GradePart & {readonly title: string})[] = [
-    ...listCountingLabs(graded)
-      .map(([lab, {title = ''} = {}]) => ({lab, title: `Lab ${lab} ${title}`.trim()})),
-    {title: 'Total'},
-    ...extrasOfClass(graded).map(({kind, heading}) => ({extra: kind, title: heading})),
-    ...columnsOfClass(graded).map(({name, title}) => ({column: name, title})),
-  ];
-  warn(`fills in: ${listed(parts.map(({title}) => `"${title}"`))}`);
-  const lacking =
-    parts.filter(part => rows.some(({grade}) => surePoints(grade, part) === undefined));
-  if (lacking.length > 0) {
-    warn('"-" marks points that are not there. Importing it deletes the grade that Moodle has: ' +
-      `see ${listed(lacking.map(partInWords))}`);
-  }
-  const tooHigh = parts.flatMap(part => {
-    const pointsMost = mostOf(graded, part);
-    // A lab in which nobody is graded has no known maximum.
-    return rows.filter(({grade}) => pointsMost > 0 && (surePoints(grade, part) ?? 0) > pointsMost)
-      .map(({grade}) => {
-        const {submission} = grade;
-        const points = `${surePoints(grade, part)} of ${pointsMost}`;
-        const shown = `${points} in ${partInWords(part)} of ${submission}`;
-        return {shown, submission, ...labsOfPart(part)};
-      });
-  });
-  if (tooHigh.length > 0) {
-    const names = listed(tooHigh.map(({shown}) => shown));
-    const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
-      'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
-      names;
-    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT});
-  }
-  return stringify([
-    ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
-    ...rows.map(({grade, student}) => [
-      plainCell(student.email ?? ''), plainCell(student.id ?? ''), plainCell(student.name ?? ''),
-      ...parts.map(part => surePoints(grade, part) ?? '-'),
-    ]),
-  ]);
-}
-
-interface Row {
-  readonly grade: Grade;
-  readonly student: Student;
-}
-
-/** A name tells whose it is not, unless it is a group's, as 'Team 3', or has no letters. */
-function mayBeOf({name = ''}: Student, {submission, student}: Grade): boolean {
-  const called = student?.name ?? submission;
-  return /\d/.test(called) || !haveNoNameInCommon(called, name);
-}
-
 function filledIn(
   grades: readonly Grade[], {text, ...part}: MoodleWorksheet, context: ReportContext,
 ): Buffer {
   const {tell} = context;
   const table = readGradebook(text, WORKSHEET);
-  const upload = new Upload(table, 'moodle-worksheet.csv', context);
+  const upload = new Upload(table, {...UPLOAD, gradedAtColumn: table.columnOf(GRADED_AT)}, context);
   for (const note of table.notes) tell(note);
   const {grade: column, most, changeable} = columnsOf(table);
   const students = moodleRows(table);
@@ -165,10 +64,12 @@ function filledIn(
   const pointsMost = mostOf(grades, part);
   const why = whyUncounted(grades, part);
   if (why !== undefined) tell(`moodle-worksheet.csv: ${why}`);
-  for (const [row, grade] of matched.grades) {
-    const points = surePoints(grade, part);
-    if (points === undefined) continue;
-    const item = {submission: grade.submission, ...labsOfPart(part)};
+  const cells = students.map(student =>
+    upload.decide({student, grade: matched.grades.get(student.row), column, part}));
+  for (const cell of cells) {
+    if (cell.decision.kind !== 'points') continue;
+    const {student: {row}, decision: {points}} = cell;
+    const item = {submission: cell.grade?.submission, ...labsOfPart(part)};
     if (changeable >= 0 && /^no$/i.test(table.cell(row, changeable).trim())) {
       locked.push(item);
       continue;
@@ -176,7 +77,7 @@ function filledIn(
     const shown = most < 0 ? '' : table.cell(row, most);
     // Moodle writes numbers as its language does, and reads them so.
     const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
-    upload.fill(students[row]!, {column, part, ...item}, mark);
+    upload.fill(cell, mark);
     if (points > numberInCell(shown)) {
       skipped.push({...item, shown: `${mark} of ${students[row]!.shown}`});
     }
@@ -184,13 +85,14 @@ function filledIn(
   }
   const again = describeRefill(part, context);
   raiseRefusals(upload, {locked, skipped}, again);
+  upload.raiseDiffering(cells.filter(staysDifferent), `${CANNOT_CLEAR}, ${again}`);
   const hasScale = table.columnOf('Scale') >= 0;
   warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, again);
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
   }
-  tellKept(matched, 'moodle-worksheet.csv', tell);
+  tellKept(upload.listUntouched(matched), 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
 }

@@ -12,6 +12,7 @@ import type {Policy} from '../../points/policy';
 import type {UsedItem} from '../../points/rubric-use';
 import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
+import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
 import type {Flag} from '../html/flags';
 
@@ -25,6 +26,10 @@ export interface ReportContext {
   readonly moodle?: MoodleWorksheet;
   /** The labs whose downloads feedback.zip answers. The default is those that were graded last. */
   readonly uploadLabs?: readonly number[];
+  /** A course's grading or report says which labs canvas.csv is for. */
+  readonly labsRequest?: LabsRequest;
+  /** Without it, canvas.csv has every lab. */
+  readonly canvasLabs?: CanvasLabs;
   /** True if the worksheet in the results is still right, and stays. */
   readonly keepsWorksheet?: boolean;
   /** Names of files or folders in those downloads, by submission. */
@@ -127,7 +132,8 @@ export interface CodedItem {
 
 export type MatterGist = Omit<Matter, 'text'>;
 
-export type AskedUploads = Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>;
+export type AskedUploads =
+  Pick<ReportContext, 'moodle' | 'uploadLabs' | 'labsRequest' | 'keepsWorksheet'>;
 
 export interface ReportedCourse {
   readonly name: string;

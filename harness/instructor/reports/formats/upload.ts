@@ -2,16 +2,22 @@
  * A gradebook for upload, cut from the platform's export.
  *
  * A platform takes every cell of an upload as a change, even an empty one, and the export may be
- * weeks old. So the upload has only the rows and columns in which the kit has points.
- * Promises: a mark that the kit never gave is not replaced without a warning.
- * Read next: canvas.ts; moodle.ts.
+ * weeks old. So the upload has only the rows and columns in which the kit writes a cell.
+ * Promises: a mark that the kit never gave is not replaced without a warning. A cell that stays
+ * different from the kit's is named.
+ * Read next: cells.ts; canvas.ts; moodle.ts.
  */
 import type {Table} from '../../people/lists/table';
+import type {Grade} from '../../points/grade';
 import {summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
+import {decideCell} from './cells';
+import type {Decision, Importer, KnownCell} from './cells';
 import {listed} from './match-students';
-import type {StudentRow} from './match-students';
+import type {Matched, StudentRow} from './match-students';
 import type {GradePart, MatterGist, ReportContext} from './report-maker';
+
+export const EXCUSED = 'EX';
 
 export function partInWords({lab, extra, column}: GradePart): string {
   return lab === undefined ? extra ?? column ?? 'total' : `lab ${lab}`;
@@ -31,12 +37,27 @@ interface Raised {
   readonly remedy: string;
 }
 
-interface FilledCell {
+/** A student's cell, and what the upload does to it. */
+export interface Cell {
+  readonly student: StudentRow;
+  readonly grade: Grade | undefined;
   readonly column: number;
   readonly part: GradePart;
-  readonly submission: string;
-  /** A replaced mark goes into this list instead of the upload's own, to be explained. */
-  readonly replaced?: MatterItem[];
+  /** The export's text. */
+  readonly mark: string;
+  readonly known: KnownCell;
+  readonly decision: Decision;
+}
+
+interface UploadForm {
+  readonly file: string;
+  readonly importer: Importer;
+  /** This column tells when a row was last graded, if the export has one. */
+  readonly gradedAtColumn?: number;
+}
+
+export function toItem({grade, part}: Cell, shown: string): MatterItem {
+  return {shown, submission: grade?.submission, ...labsOfPart(part)};
 }
 
 export class Upload {
@@ -45,29 +66,51 @@ export class Upload {
   private readonly replaced: MatterItem[] = [];
 
   constructor(
-    private readonly table: Table, private readonly file: string,
+    private readonly table: Table, private readonly form: UploadForm,
     private readonly context: ReportContext,
   ) {}
 
-  fill(student: StudentRow, cell: FilledCell, text: string): void {
-    const {column, part, submission, replaced = this.replaced} = cell;
-    const {memory} = this.context;
-    const key = (mark: string): string =>
-      `${this.table.header[column]} ${student.number} ${numberInCell(mark)}`;
-    const exported = this.table.cell(student.row, column);
-    const isOwn = key(exported) === key(text) || memory?.hasGiven(key(exported)) === true;
-    if (exported !== '' && !isOwn) {
-      const shown = `${exported} -> ${text} in ${partInWords(part)} of ${student.shown}`;
-      replaced.push({shown, submission, ...labsOfPart(part)});
+  decide(place: Pick<Cell, 'student' | 'grade' | 'column' | 'part'>): Cell {
+    const mark = this.table.cell(place.student.row, place.column).trim();
+    const known = {
+      exported: this.classifyMark(place, mark),
+      mayHaveNewerMark: this.context.memory?.hasGiven(this.keyOfAnyMark(place)) === true,
+    };
+    return {...place, mark, known, decision: decideCell(place, known, this.form.importer)};
+  }
+
+  /** @param replaced gets a replaced mark in place of the upload's own list, to explain it. */
+  fill(cell: Cell, text: string, replaced = this.replaced): void {
+    const {student, column, part, mark} = cell;
+    if (hasOtherMark(cell)) {
+      replaced.push(toItem(cell, `${mark} -> ${text} in ${partInWords(part)} of ${student.shown}`));
     }
-    memory?.noteGiven(key(text));
+    if (text !== '') {
+      this.context.memory?.noteGiven(this.keyOfMark(cell, text));
+      this.context.memory?.noteGiven(this.keyOfAnyMark(cell));
+    }
     this.table.set(student.row, column, text);
     this.partsByColumn.set(column, partInWords(part));
     this.filled.set(student, (this.filled.get(student) ?? new Set()).add(column));
   }
 
+  /** Lists the grades whose rows are left out of the file. */
+  listUntouched({grades}: Matched): readonly Grade[] {
+    const rows = new Set([...this.filled.keys()].map(({row}) => row));
+    return [...grades].filter(([row]) => !rows.has(row)).map(([, grade]) => grade);
+  }
+
+  /** Names the cells of one column that will differ from totals.csv after the upload. */
+  raiseDiffering(cells: readonly Cell[], remedy: string): void {
+    const items = cells.map(cell => toItem(cell,
+      `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
+    this.raise('leaves marks on the platform that totals.csv does not have', items, {
+      words: ['mark stays on the platform', 'marks stay on the platform'], remedy,
+    });
+  }
+
   warn(line: string, gist?: MatterGist): void {
-    (this.context.warn ?? this.context.tell)(`${this.file}: ${line}`, gist);
+    (this.context.warn ?? this.context.tell)(`${this.form.file}: ${line}`, gist);
   }
 
   warnOf(what: string, items: readonly string[]): void {
@@ -102,4 +145,34 @@ export class Upload {
     return table.writeColumns(
       new Set([...titles.map(title => table.columnOf(title)), ...partsByColumn.keys()]));
   }
+
+  private classifyMark(place: CellPlace, mark: string): KnownCell['exported'] {
+    if (mark === '') return 'nothing';
+    if (this.context.memory?.hasGiven(this.keyOfMark(place, mark)) === true) return 'own mark';
+    return mark.toUpperCase() === EXCUSED ? 'foreign excuse' : 'foreign mark';
+  }
+
+  private keyOfMark({student, column}: CellPlace, mark: string): string {
+    const points = numberInCell(mark);
+    const value = Number.isNaN(points) ? mark.toUpperCase() : points;
+    return `${this.table.header[column]} ${student.number} ${value}`;
+  }
+
+  /** An export in which the row was graded at another time is newer than the kit's marks. */
+  private keyOfAnyMark({student, column}: CellPlace): string {
+    const gradedAt = this.table.cell(student.row, this.form.gradedAtColumn ?? -1);
+    return `${this.table.header[column]} ${student.number} any mark since ${gradedAt}`;
+  }
+}
+
+type CellPlace = Pick<Cell, 'student' | 'column'>;
+
+/** True if the kit has points for the cell, and somebody else has set other ones. */
+export function hasOtherMark({mark, known, decision}: Cell): boolean {
+  return decision.kind === 'points' && known.exported === 'foreign mark' &&
+    numberInCell(mark) !== decision.points;
+}
+
+export function staysDifferent({decision}: Cell): boolean {
+  return decision.kind === 'left alone' && decision.differs;
 }

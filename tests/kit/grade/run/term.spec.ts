@@ -157,8 +157,10 @@ describe('a term', () => {
     ]);
     const excused = 'excused from a lab, so the total is out of fewer points: eve (20)';
     const isOther = /^feedback\.zip: | no submission for |"-" marks|: (fills in|replaces|has no)/;
+    const leaves = 'canvas.csv: leaves marks on the platform that totals.csv does not have:';
     expect(told.filter(line => !isOther.test(line))).to.deep.equal([
-      `canvas.csv: ${excused}`, `moodle-worksheet.csv: ${excused}`,
+      `${leaves} old in total of Zoe`, `canvas.csv: ${excused}`,
+      `${leaves} old in lab 5 of Finn; old in lab 5 of Zoe`, `moodle-worksheet.csv: ${excused}`,
     ]);
     expect(rows('moodle-worksheet.csv').map(row => Number(row['Grade'])))
       .to.deep.equal([28, 25, 28, 28, 17, 11]);

@@ -28,6 +28,8 @@ const HEAD =
   'Student,ID,SIS User ID,SIS Login ID,Section,Raft (901)\n    Points Possible,,,,,3.00\n';
 const NOTHING = 'Student,ID,SIS User ID,SIS Login ID,Section\n    Points Possible,,,,\n';
 
+const LEAVES = 'canvas.csv: leaves marks on the platform that totals.csv does not have: ';
+
 const TOTAL: readonly CanvasColumn[] = [{title: 'Raft (901)'}];
 
 interface Filled {
@@ -72,11 +74,11 @@ describe('Canvas gradebooks', () => {
   });
 
   it('take the points of each student, and leave out all other marks', () => {
-    const {text, told} = fill([
+    const {text, warned} = fill([
       of('one', {id: 'ada@example.org'}), of('two', {id: 'u-george'}), of('13'),
     ]);
     expect(text).to.equal(HEAD + ADA + KIT);
-    expect(told).to.deep.equal(['canvas.csv: left excused (EX): two']);
+    expect(warned[0]).to.equal(`${LEAVES}EX in total of Boole, George`);
   });
 
   for (const [how, submission, student] of [
@@ -171,6 +173,8 @@ describe('Canvas gradebooks', () => {
     expect(text).to.equal(HEAD + ADA.replace(',2', ',1.75'));
     expect(told).to.include('canvas.csv: left unchanged, because nothing was graded: 13 (refused)');
     expect(warned).to.deep.equal([
+      `${LEAVES}1.00 in lab 5 of O'Neil "Kit", Catherine`,
+      `${LEAVES}7.5 in lab 6 of Lovelace, Ada; 9 in lab 6 of O'Neil "Kit", Catherine`,
       'canvas.csv: "902" is out of 10.00 in Canvas, and the points are out of 0',
       'canvas.csv: fills in: "Raft (901)" (lab 5)',
     ]);

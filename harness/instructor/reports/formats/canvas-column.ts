@@ -1,0 +1,124 @@
+/**
+ * Fills in one column of canvas.csv, or omits it, and names the marks that stay different.
+ *
+ * Promises: a column in which the kit has never had points is not written, even for an excuse,
+ * because its empty cells would clear the marks that were set since the export.
+ * Read next: cells.ts, which decides each cell; ../canvas-labs.ts; canvas-doubts.ts.
+ */
+import {allLabs} from '../../../scenario/labs';
+import type {Grade} from '../../points/grade';
+import {worthOf} from '../../points/policy';
+import {summarizeItems} from '../matters';
+import type {MatterItem} from '../matters';
+import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
+import {isExcused} from './cells';
+import {listed, surePoints} from './match-students';
+import type {CanvasColumn, ReportContext} from './report-maker';
+import {EXCUSED, hasOtherMark, numberInCell, staysDifferent, toItem} from './upload';
+import type {Cell, Upload} from './upload';
+
+export interface ExportedColumn {
+  readonly column: CanvasColumn;
+  /** The title in the export, which has the assignment's number. */
+  readonly title: string;
+  readonly cells: readonly Cell[];
+  /** The grades of the whole class. */
+  readonly grades: readonly Grade[];
+}
+
+const NOT_ASSIGNED = {
+  words: ['student is not assigned in Canvas', 'students are not assigned in Canvas'],
+  remedy: 'Assign it to them in Canvas, and export the gradebook again',
+} as const;
+
+export function fillColumn(upload: Upload, exported: ExportedColumn, context: ReportContext): void {
+  const {column, grades} = exported;
+  const cells = exported.cells.filter(isAssigned);
+  const unassigned = exported.cells.filter(cell => !isAssigned(cell) && hasPoints(cell));
+  upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+    unassigned.map(cell => toItem(cell, cell.student.shown)), NOT_ASSIGNED);
+  if (!cells.some(isInUse)) {
+    const differing = cells.filter(cell => staysDifferent(cell) && !hasExcuse(cell));
+    if (isGradedHere(column, context)) upload.raiseDiffering(differing, advise(differing, column));
+    return;
+  }
+  const isOmitted = omits({...exported, cells}, context);
+  const differing = withoutConfirmedExcuses(cells.filter(staysDifferent), exported, context);
+  const lowered: MatterItem[] = [];
+  for (const cell of cells) {
+    const text = textForCanvas(cell);
+    if (text === undefined) continue;
+    const isLowered = mayBeLatePolicy(cell, context);
+    if (!isOmitted) upload.fill(cell, text, isLowered ? lowered : undefined);
+    else if (!hasOtherMark(cell)) continue;
+    else if (isLowered) lowered.push(toItem(cell, `${cell.mark} of ${cell.student.shown}`));
+    else differing.push(cell);
+  }
+  warnOfCanvasRules({column, cells, lowered, grades}, context);
+  upload.raiseDiffering(differing, advise(differing, column));
+}
+
+function isAssigned({mark}: Cell): boolean {
+  return mark.toUpperCase() !== 'N/A';
+}
+
+function hasExcuse({mark}: Cell): boolean {
+  return mark.toUpperCase() === EXCUSED;
+}
+
+function hasPoints({grade, part}: Cell): boolean {
+  return grade !== undefined && surePoints(grade, part) !== undefined;
+}
+
+function isInUse(cell: Cell): boolean {
+  return hasPoints(cell) || cell.known.mayHaveNewerMark || cell.known.exported === 'own mark';
+}
+
+/** Staff may mark a lab that is worth nothing here on Canvas alone. */
+function isGradedHere({lab}: CanvasColumn, {policy}: ReportContext): boolean {
+  return allLabs().every(one => one.number !== lab || worthOf(policy, one) > 0);
+}
+
+function omits({column: {lab}, title, cells}: ExportedColumn, context: ReportContext): boolean {
+  const {canvas, canvasLabs} = context;
+  if (lab === undefined || canvas === undefined || canvasLabs === undefined) return false;
+  const written = cells.filter(cell => textForCanvas(cell) !== undefined);
+  const lines = written.map(cell => `${cell.student.number} ${textForCanvas(cell)}`);
+  return canvasLabs.omits(lab, {
+    cells: [title, ...lines.sort()].join('\n'), exported: canvas.text,
+    isExportBehind: written.some(cell => !hasArrived(cell) && !hasOtherMark(cell)),
+  });
+}
+
+function hasArrived(cell: Cell): boolean {
+  const {decision, mark} = cell;
+  if (decision.kind === 'points') return numberInCell(mark) === decision.points;
+  return mark.toUpperCase() === textForCanvas(cell);
+}
+
+function advise(differing: readonly Cell[], {lab}: CanvasColumn): string {
+  const toKeep = lab !== undefined && differing.some(hasExcuse)
+    ? `To excuse a student, add "ID": {"excused": [${lab}]} to the students in course.json or ` +
+      'the policy' : 'To keep a mark, adjust the points';
+  return `${toKeep}. Otherwise correct these cells in Canvas, and export the gradebook again`;
+}
+
+/** Until 0.10.0, a lab's excuses had a matter of their own. Its code came from these words. */
+function withoutConfirmedExcuses(
+  differing: readonly Cell[], {column: {lab}, cells}: ExportedColumn, context: ReportContext,
+): Cell[] {
+  const excused = cells.filter(cell => {
+    const {grade, part} = cell;
+    if (grade === undefined || !hasExcuse(cell) || isExcused(grade, part)) return false;
+    return grade.handedInNothing !== true ||
+      (grade.missed ?? grade.adjustments ?? grade.columns) !== undefined;
+  });
+  if (lab === undefined || excused.length === 0) return [...differing];
+  const items = excused.map(cell => toItem(cell, cell.student.shown));
+  const text = `canvas.csv: Canvas says EX in lab ${lab}, but the kit does not excuse these ` +
+    'students, so the lab counts in their totals: ' +
+    listed([...new Set(excused.map(({student}) => student.shown))]);
+  const matter = {text, remedy: undefined, ...summarizeItems(items, ['', ''])};
+  const isConfirmed = context.canvasWork?.hasConfirmed(matter) === true;
+  return differing.filter(cell => !isConfirmed || !excused.includes(cell));
+}
