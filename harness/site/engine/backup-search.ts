@@ -13,7 +13,7 @@ import {decodeSavedText, isUtf8} from '../../system/saved-text';
 import {
   BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, VERSIONS_FILE, WAY_FILE, digestEntries,
   isOwnFile,
-} from '../backup-format';
+} from './backup-format';
 import type {BackupTexts} from './messages';
 
 const NESTING_MAX = 3;

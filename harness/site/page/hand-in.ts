@@ -7,7 +7,7 @@ import {utf8ToBytes} from '@noble/hashes/utils.js';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import {checksumOf, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
-import {digestEntries} from '../backup-format';
+import {digestEntries} from '../engine/backup-format';
 import type {StartData, Texts} from '../site-data';
 import {button, makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';

@@ -4,7 +4,7 @@
  * Read next: ../engine/backup-search.ts and ../../submission/take-zip.ts, which the worker calls.
  */
 import {counted} from '../../world/text-layout';
-import {BYTES_MAX} from '../backup-format';
+import {BYTES_MAX} from '../engine/backup-format';
 import {describeMissingModule} from '../engine/messages';
 import type {Additions, Answer, WorkerRequest} from '../engine/messages';
 import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';

@@ -7,7 +7,7 @@ import {strToU8, zipSync} from 'fflate';
 import type {WayName} from '../../../progress/ways';
 import {
   CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, VERSIONS_FILE, WAY_FILE, digestEntries,
-} from '../../backup-format';
+} from '../../engine/backup-format';
 import type {BackupTexts} from '../../engine/messages';
 import type {Texts} from '../../site-data';
 import {selectChoices} from '../stored-predictions';

@@ -5,7 +5,7 @@
  */
 import {zipSync} from 'fflate';
 import type {Zippable} from 'fflate';
-import {BYTES_MAX, isOwnFile} from '../../backup-format';
+import {BYTES_MAX, isOwnFile} from '../../engine/backup-format';
 
 /** A zip cannot store an earlier time. */
 const EARLIEST_MS = Date.UTC(1980, 0, 3);

@@ -1,12 +1,12 @@
 /**
  * The files of a backup, which the page writes and the worker finds again.
  *
- * Read next: page/versions/backup-zip.ts; engine/backup-search.ts.
+ * Read next: ../page/versions/backup-zip.ts; backup-search.ts.
  */
 import {sha256} from '@noble/hashes/sha2.js';
 import {bytesToHex} from '@noble/hashes/utils.js';
-import {isSkipped} from '../submission/intake/file-tree';
-import {addToHash} from '../submission/zip-format';
+import {isSkipped} from '../../submission/intake/file-tree';
+import {addToHash} from '../../submission/zip-format';
 
 export const FOLDER = 'skeleton/';
 export const VERSIONS_FILE = 'versions.json';
