@@ -62,7 +62,7 @@ describe('hidden tests', function tests() {
   });
 
   it('break nothing by their absence: the public tests run', () => {
-    const {out} = inCopy('test', '4', '--grep', 'a majority of one');
+    const {out} = inCopy('test', '4', '--grep', 'the leader alone is a majority');
     expect(out).to.match(/\n0 passed, \d+ to go\n$/);
     expect(out).to.not.match(/bug in the lab kit|Types were not checked/);
   });
