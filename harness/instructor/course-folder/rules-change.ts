@@ -15,14 +15,15 @@ import type {RunLine} from '../journal/journal';
 import {classListsIn, policyThatStands} from '../journal/telling-runs';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
+import {ownReports} from '../reports/report-files';
 import {areReportsBehind, hasStamp} from '../reports/report-stamp';
-import {findMovedTotals} from '../reports/reported-totals';
+import {COMPARED_REPORT, findMovedTotals} from '../reports/reported-totals';
 
 /** Returns the change that the journal lacks so far. @param folder has the reports. */
 export function findRulesChange(folder: string, grades: ClassGrades): RulesChange | undefined {
   const runs = grades.journal?.runs ?? [];
   const from = policyThatStands(runs)?.formerRules;
-  if (from !== undefined) return {from, ...definedFields({moves: findMovedTotals(folder, grades)})};
+  if (from !== undefined) return {from, ...definedFields({moves: compareReports(folder, grades)})};
   const recorded = recordedRulesChange(runs);
   if (recorded === undefined) return findChangeOfOldGradings(folder, grades);
   if (recorded.moves !== undefined) return undefined;
@@ -42,10 +43,20 @@ export function recordedRulesChange(runs: readonly RunLine[]): RulesChange | und
   return {from, moves: [...movesByStudent.values()]};
 }
 
+/** If git has restored the journal, this kit may have written the reports, which show no move. */
+function compareReports(folder: string, grades: ClassGrades): RulesChange['moves'] {
+  const mayBeTodays = ownReports(folder).hasRecord() && hasStamp(folder) &&
+    areReportsBehind(folder, grades);
+  return mayBeTodays ? undefined : findMovedTotals(folder, grades);
+}
+
 /** A policy of today's version says nothing about the reports, so only a move that shows counts. */
 function findChangeOfOldGradings(folder: string, grades: ClassGrades): RulesChange | undefined {
   if (!hasGradingBeforeSchema8(grades.people.owners.keys())) return undefined;
   if (areReportsBehind(folder, grades)) return undefined;
+  // Somebody's edit of the file is no change of rules.
+  const own = ownReports(folder);
+  if (own.hasRecord() && !own.isUnchanged(COMPARED_REPORT)) return undefined;
   const moves = findMovedTotals(folder, grades) ?? [];
   return moves.length === 0 ? undefined : {from: RULES_VERSION, moves};
 }
