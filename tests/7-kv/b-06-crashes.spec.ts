@@ -18,6 +18,12 @@ const AGREE: Because = {
     'and catches up from there.',
 };
 
+const APPOINTED: Because = {
+  source: '§5.1',
+  text: 'The test has made S1 the leader of term 1, without an election. The others must enter ' +
+    'that term when its AppendEntries arrive, as in lab 3.',
+};
+
 /** More than a server does over one snapshot, so that the last cases crash it afterwards. */
 const STEPS = 9;
 
@@ -94,6 +100,7 @@ async function crashTaking(scene: Scene, server: ServerId): Promise<void> {
   });
   for (let n = 0; n < 5 && cluster.view('S1').log.length < 5; n++) await cluster.submit('S1', 'x');
   await cluster.runFor(120);
+  for (const follower of cluster.others('S1')) cluster.expectTerm(follower, 1, APPOINTED);
   reached(point.hasCome() ? 'crash in the middle of it' : 'crash when all was done');
   await goOn(scene, server);
 }

@@ -122,6 +122,10 @@ export const cases: Cases = {
       wasMarkedBy: 'leader-completeness', says: /^S3 has log \(terms\) empty/,
     },
     {
+      variant: 'handleAppendEntries of lab 7 drops in a later term', unit: '7b',
+      test: 'crash-taking-leader', wasMarkedBy: 'one-leader', says: /^S2 has currentTerm 0/,
+    },
+    {
       variant: 'learnCommitIndex waits for a later request', unit: '7b', test: 'install-13',
       wasMarkedBy: 'service-never-goes-back', says: /^S3 has commitIndex 0 — it must be 4/,
     },
