@@ -292,6 +292,7 @@ export const DIRECT_MISTAKES: readonly DirectMistake[] = [
   },
   {
     ...COORDINATOR, test: 'direct-late-reduce', mistake: 'finishes again for a late output',
+    harms: 'nothing',
     edits: [['(!isDone(coordinator, done))', '(kind !== \'map\' || !isDone(coordinator, done))']],
     says: 'calls of finish is 2 — it must be 1', why: 'exactly once',
   },
