@@ -8,6 +8,7 @@
  * Read next: titles.ts, for what columns are called; list-text.ts, for encodings.
  */
 import {parse} from 'csv-parse/sync';
+import {isUtf8} from 'node:buffer';
 import type {SavedText} from '../../../system/saved-text';
 import {ListMistake} from './list-mistake';
 import {encodeListText, readListText} from './list-text';
@@ -47,13 +48,16 @@ const DELIMITERS = [',', ';', '\t'];
 /** How a file tells Excel its separator. */
 const SEPARATOR_LINE = /^"?sep=([,;\t|])"?[\r\n]/i;
 const CONFLICT_MARKER = /^(?:<{7}|>{7}) /;
+/** A list that was copied from a chat or a wiki may have such a line above it and below it. */
+const MARKDOWN_FENCE = /^(?:`{3,}|~{3,}) ?\w*$/;
 /** A title, and details of an export, may stand above the columns. */
 const HEADER_WITHIN = 40;
 const LINES_MAX = 500_000;
 const CELLS_MAX = 5_000_000;
 const GUESSES_TOLD = 3;
-/** Another code page gives signs within words, or accents only. A line of UTF-8 gives 'Ã©'. */
-const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}|[Â-Å][¡-¿]/u;
+const BEYOND_ASCII = /[^\x00-\x7f]/;
+/** Another code page gives signs within words, or accents only. */
+const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
 /** Spaces that copying from a web page leaves. */
 const ODD_SPACES = /[\u00a0\u2007\u202f]/g;
 
@@ -189,7 +193,8 @@ function refuseGitConflict(rows: readonly Row[], {what}: ListForm): void {
 }
 
 function isFilled({cells}: Row): boolean {
-  return cells.some(cell => cell !== '');
+  const [first = '', ...others] = cells;
+  return (first !== '' && !MARKDOWN_FENCE.test(first)) || others.some(cell => cell !== '');
 }
 
 /** Two joined files have their titles twice. */
@@ -256,8 +261,9 @@ function isWithRaw(found: unknown): found is WithRaw {
 /** Where a file does not say which letters it holds, a person must see what was made of them. */
 function notesOn(saved: SavedText, rows: readonly RawRow[], what: string): readonly string[] {
   if (saved.encoding !== 'windows-1252') return [];
+  refuseMixedEncodings(saved, rows, what);
   const guessed = rows.flatMap(({line, cells}) =>
-    cells.filter(cell => /[^\x00-\x7f]/.test(cell)).map(cell => ({line, cell})));
+    cells.filter(cell => BEYOND_ASCII.test(cell)).map(cell => ({line, cell})));
   const wrong = guessed.find(({cell}) => NO_WORDS.test(cell));
   if (wrong !== undefined) {
     throw new ListMistake(`${what}, line ${wrong.line}: "${wrong.cell}" is neither UTF-8 nor ` +
@@ -266,6 +272,17 @@ function notesOn(saved: SavedText, rows: readonly RawRow[], what: string): reado
   const shown = guessed.slice(0, GUESSES_TOLD).map(({cell}) => `"${cell}"`).join(', ');
   return guessed.length === 0 ? [] : [`${what} is not in UTF-8, so it was read as Windows-1252: ` +
     `${shown}. If these letters are wrong, save it as "CSV UTF-8"`];
+}
+
+/** Windows-1252 would garble the cells that are in UTF-8, as in two joined files. */
+function refuseMixedEncodings(saved: SavedText, rows: readonly RawRow[], what: string): void {
+  const wasUtf8 = (text: string): boolean => isUtf8(encodeListText({...saved, text}));
+  const inUtf8 = rows.find(({raw}) =>
+    raw.split(/[,;\t]/).some(cell => BEYOND_ASCII.test(cell) && wasUtf8(cell)));
+  if (inUtf8 === undefined) return;
+  const other = rows.find(({raw}) => !wasUtf8(raw)) ?? inUtf8;
+  throw new ListMistake(`${what} mixes two encodings: line ${inUtf8.line} has UTF-8, but line ` +
+    `${other.line} has letters that are not. Check its names, and save it as "CSV UTF-8"`);
 }
 
 /** The cells of a row, with their quotes and spaces. */

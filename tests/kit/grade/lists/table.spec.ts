@@ -18,6 +18,7 @@ const SAVED: Readonly<Record<string, Buffer>> = {
   'accents in two parts': Buffer.from(CLEAN.normalize('NFD')),
   'empty rows': Buffer.from(CLEAN.replace('José', ',,,\r\n\r\nJosé')),
   'a title above the columns': Buffer.from(`Course 7\r\n\r\n${CLEAN}`),
+  'a Markdown fence': Buffer.from(`\`\`\`csv\r\n${CLEAN}\`\`\`\r\n`),
   'its separator said': Buffer.from(`sep=;\r\n${CLEAN.replace(/,(?! )/g, ';')}`),
   'tabs': Buffer.from(CLEAN.replace(/,(?! )/g, '\t')),
   'mixed line ends': Buffer.from(CLEAN.replace('\r\n', '\n')),
@@ -88,7 +89,14 @@ describe('a list', () => {
     expect(withRow('UTF-16 with a mark')).to.throw('but not all of it is UTF-16LE: ');
     const appended = Buffer.concat([SAVED['UTF-8']!, inUtf16('Kim,1\r\n')]);
     expect(() => Table.read(appended, FORM)).to.throw('like UTF-16');
-    expect(withRow('UTF-8')).to.throw(/line 2: .* is neither UTF-8 nor Windows-1252/);
+  });
+
+  it('in Windows-1252 with a cell in UTF-8 is refused, whatever its letters are', () => {
+    for (const name of ['René', 'Émile', 'Šimon', 'Groß', 'Nguyễn', 'Пётр', '王小明']) {
+      const joined = Buffer.concat([SAVED['Windows-1252']!, Buffer.from(`${name},1\n`)]);
+      expect(() => Table.read(joined, FORM), name).to.throw(
+        'list.csv mixes two encodings: line 4 has UTF-8, but line 2 has letters that are not');
+    }
   });
 
   it('with quotes around every cell is read, whether its titles are known or not', () => {
