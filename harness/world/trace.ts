@@ -39,7 +39,7 @@ export type Step = {readonly sequence: number; readonly atMs: number} & (
     readonly kind: 'crash'; readonly box: BoxId;
     readonly lostRecords: number; readonly survivingRecords?: number;
   }
-  /** Something the test did: 'isolate S1'. Tests of earlier versions say it in words alone. */
+  /** Something the test did: 'isolate S1'. A test may say it in words alone. */
   | {readonly kind: 'act'; readonly text: string; readonly act?: Act}
   /** Something a check noticed: 'State Machine Safety broke here'. `box` may be null. */
   | {

@@ -99,7 +99,7 @@ export async function openPlannedSandbox(
   }
 }
 
-/** @public @throws NotSecure */
+/** @internal @throws NotSecure */
 export async function sandboxReport(options: SandboxOptions): Promise<SandboxReport> {
   return (await planSandbox(options)).expected;
 }

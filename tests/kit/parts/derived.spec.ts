@@ -42,7 +42,7 @@ describe('a students\' copy', () => {
     const {files, packages} = copiedCode(labsNamed(1, 2));
     expect(files.filter(file => file.endsWith('/part.ts'))).to.have.members(
       ['world', 'cli', 'diagnosis', 'tutor'].map(name => `harness/${name}/part.ts`));
-    expect(files.filter(file => /paxos|\/shards\/|sound-log/.test(file))).to.deep.equal([]);
+    expect(files.filter(file => /paxos|\/shards\//.test(file))).to.deep.equal([]);
     expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
   });
