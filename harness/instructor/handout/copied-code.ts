@@ -19,7 +19,7 @@ import {folderOf, specFilesOf, warmUp} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {contractModules} from '../../scenario/subject';
 import {listExampleFiles} from './linked-examples';
-import {listModelFiles} from './variants';
+import {listModelFiles, refuseClassVariants} from './variants';
 
 export interface CopiedCode {
   readonly files: readonly KitPath[];
@@ -49,6 +49,7 @@ export function givenImports(labs: readonly Lab[]): readonly string[] {
 
 /** @param further files of the kit that the course's own tests import. */
 export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = []): CopiedCode {
+  refuseClassVariants(labs);
   const parts = partsInCopy(labs);
   const owned = new Set(parts.flatMap(ownedFiles).filter(file => !givesRaftAway(file, labs)));
   const files = new Set([

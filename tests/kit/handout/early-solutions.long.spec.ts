@@ -94,3 +94,18 @@ describe('a skeleton that was filled in', () => {
       .to.include('skeleton/own/begun.ts').and.not.include('bare.ts');
   });
 });
+
+describe('a class among the logs for students\' own tests', () => {
+  let kit: EditedKit;
+  before(() => {
+    kit = new EditedKit();
+  });
+  after(() => kit.remove());
+
+  it('stops a copy, because only the grader would have it', () => {
+    const file = 'tests/1-log/variants/correct/mine.ts';
+    kit.write(file, readKitFile('reference/log.ts'));
+    expect(kit.type('npx flotilla handout --labs 1 --no-proof --out ../copy', {mustFail: true}))
+      .to.include(`${file} exports no "model"`);
+  });
+});
