@@ -10,6 +10,7 @@ import {statsOf} from '../../system/folder-entries';
 import {isSideFile} from '../../system/source-names';
 import {WrongUse} from '../../system/wrong-use';
 import {journalsIn} from '../journal/journal';
+import {keptFolderWithin} from '../journal/kept-files';
 import type {ReportMaker} from '../reports/formats/report-maker';
 import {FORMER, IN_THE_WAY} from '../reports/own-files';
 import {listReportPlaces, MOVED_POINTS, ownReports, REPORTS} from '../reports/report-files';
@@ -40,15 +41,17 @@ export function checkResultsFolder(
   for (const input of inputs) {
     const name = input === undefined ? undefined : nameWithin(out, input);
     if (name === undefined || !REPORTS.includes(name)) continue;
-    if (own.hasRecord() && own.isUnchanged(name)) continue;
+    if (own.hasRecord() && own.isAsRecorded(name)) continue;
     throw new WrongUse(`${show(name)} is an input, and a report has that name: move it away`);
   }
 }
 
 /** Reports among the submissions would be graded the next time. @throws WrongUse */
 export function refuseResultsInClass(out: string, classFolder: string): void {
-  const [top] = nameWithin(out, classFolder)?.split('/') ?? [];
-  if (top === undefined || !['', FORMER, ...REPORTS].includes(top)) return;
+  const name = nameWithin(out, classFolder);
+  if (name === undefined) return;
+  const isKeptFolder = name === path.basename(keptFolderWithin(out));
+  if (!isKeptFolder && !['', FORMER, ...REPORTS].includes(name.split('/')[0]!)) return;
   const shown = path.relative('.', classFolder) || '.';
   throw new WrongUse(`the reports would be written into "${shown}", which holds the submissions. ` +
     'Use another folder for the results');

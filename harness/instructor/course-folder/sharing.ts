@@ -10,14 +10,13 @@ import path from 'node:path';
 import {writeJournal} from '../journal/compact';
 import {filteredLines, needsFiltering, replaceJournal} from '../journal/filtered-journal';
 import {ForgottenFilter} from '../people/forgotten-filter';
-import {journalsIn} from '../journal/journal';
+import {holdsJournal, journalsIn} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {FORMER, RECORD_FOLDER} from '../reports/own-files';
 import {MOVED_POINTS, ownReports, REPORTS, submissionIn} from '../reports/report-files';
-import {readRange, writeWhole} from '../reports/whole-files';
+import {writeWhole} from '../reports/whole-files';
 import {VERDICTS} from '../grader/verdicts/store';
-import {statsOf} from '../../system/folder-entries';
 import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
 import type {CourseFolder} from './course';
@@ -29,8 +28,6 @@ const JOURNAL_BYTES_MAX = 45e6;
 
 /** This file lists the stamps of the merged copies that were left in place. */
 const MERGED_COPIES = `${RECORD_FOLDER}/merged-journals.txt`;
-const JOURNAL_LINE = /"kind":"(run|act|found|people|seen|grade)"/;
-const JOURNAL_START_BYTES = 64 * 1024;
 
 /**
  * Lists the copies that are still to be merged. Each file sync has its own words for one, such as
@@ -44,11 +41,6 @@ export function conflictedCopies(journal: string): readonly string[] {
     .filter(name => /^journal(?:.+\.jsonl$|\.jsonl.*conflict)/i.test(name))
     .map(name => path.join(folder, name)).filter(file => !known.includes(file))
     .filter(file => holdsJournal(file) && !readMergedStamps(folder).includes(stampCopy(file)));
-}
-
-function holdsJournal(file: string): boolean {
-  return statsOf(file)?.isFile() === true &&
-    JOURNAL_LINE.test(readRange(file, 0, JOURNAL_START_BYTES).toString('latin1'));
 }
 
 function stampCopy(file: string): string {

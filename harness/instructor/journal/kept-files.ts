@@ -110,9 +110,21 @@ export function tidyKeptWithin(resultsFolder: string): void {
 /** An edited copy goes too, because it has a forgotten student's code. */
 function removeUnnamed(keptFolder: string, named: ReadonlySet<string>): boolean {
   const unnamed = listMatching(keptFolder, KEPT_OR_EDITED)
-    .filter(name => !named.has(name.split('-')[0]!));
-  for (const name of unnamed) removeNow(path.join(keptFolder, name));
+    .filter(name => !named.has(name.split('-')[0]!))
+    .filter(name => !CHECKSUM.test(name) || hasReceipt(keptFolder, name));
+  for (const name of unnamed) {
+    // A kill must leave no code without its receipt, so the folder becomes a draft first.
+    const draft = uniqueName(path.join(keptFolder, name.split('-')[0]!));
+    rename(path.join(keptFolder, name), draft);
+    removeNow(draft);
+  }
   return unnamed.length > 0;
+}
+
+/** Somebody's own folder may have such a name too, such as a student id of twelve digits. */
+function hasReceipt(keptFolder: string, checksum: string): boolean {
+  const file = path.join(keptFolder, checksum, RECEIPT_FILE);
+  return fs.existsSync(file) && fs.readFileSync(file, 'utf8').includes(checksum);
 }
 
 /** The checksums in any line, also in those of undone acts and of unfinished runs. */

@@ -15,7 +15,7 @@ import {copyFailures} from './failure-files';
 import {filteredLines, needsFiltering, replaceJournal} from './filtered-journal';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from './hand-ins';
-import {CannotWrite, Journal, journalsIn, lockResults, MERGED} from './journal';
+import {CannotWrite, holdsJournal, Journal, journalsIn, lockResults, MERGED} from './journal';
 import type {JournalLine} from './journal';
 import type {FailureFile} from './failure-files';
 import {readActLines, readLines} from './journal-lines';
@@ -137,7 +137,7 @@ export function gatherFolder(file: string, act?: ActLine): void {
   const folder = path.dirname(file);
   gatherInto(file, journalsIn(folder), [], act);
   const merged = path.join(folder, MERGED);
-  if (fs.existsSync(merged)) removeNow(merged);
+  if (holdsJournal(merged)) removeNow(merged);
 }
 
 /**

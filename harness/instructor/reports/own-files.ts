@@ -13,6 +13,7 @@ import {crc32} from 'node:zlib';
 import {rename} from '../../system/held-files.js';
 import {describeMove} from '../../system/others-files';
 import {removeNow} from '../../system/remove-folder.js';
+import {runUserGit} from '../../system/user-git';
 import {CannotWrite} from '../journal/journal';
 import {hasContent, readChunks, replaceFile, writeIfChanged} from './whole-files';
 
@@ -24,6 +25,8 @@ export const RECORD_FOLDER = '.kit-files';
 /** The first line names the format. Each other line has the digests of a name and of a content. */
 const HEADING = 'Flotilla wrote these files (format 1)';
 const LINE = /^([\w-]{16}) (\d+-[\da-f]+)$/;
+/** Such a file has no mark of the kit, so it may just as well be a platform's export. */
+const UNMARKED = /\.(csv|zip)$/;
 
 type ContentsByName = Map<string, Set<string>>;
 
@@ -42,6 +45,8 @@ export class OwnFiles {
   private loaded: ContentsByName | undefined;
   /** These contents were written or found in place, so the earlier ones are gone. */
   private readonly currentByName = new Map<string, string>();
+  private committed: ReadonlySet<string> | undefined;
+  private earlier: ReadonlyMap<string, string> | undefined;
 
   constructor(readonly folder: string, private readonly kind: FileKind) {
     this.record = path.join(folder, RECORD_FOLDER, `${kind.name}.txt`);
@@ -56,9 +61,14 @@ export class OwnFiles {
     return this.contentsByName.has(nameDigest(name));
   }
 
-  isUnchanged(name: string, place = this.placeOf(name)): boolean {
+  isAsRecorded(name: string, place = this.placeOf(name)): boolean {
     const contents = this.contentsByName.get(nameDigest(name));
     return contents?.has(fileDigest(place) ?? '') === true;
+  }
+
+  /** True if the file is as some kit has written it, here or in a colleague's clone. */
+  isUnchanged(name: string, place = this.placeOf(name)): boolean {
+    return this.isAsRecorded(name, place) || place === this.placeOf(name) && this.isPulled(name);
   }
 
   /** True if a stranger's file has this name, so that the kit cannot write its own. */
@@ -99,9 +109,10 @@ export class OwnFiles {
 
   /** Leaves a stranger's file in place. */
   remove(name: string, place = this.placeOf(name)): void {
-    if (!this.knows(name) || !isFileOrLink(place)) return;
+    if (!isFileOrLink(place)) return;
     if (this.isUnchanged(name, place)) removeNow(place);
-    else this.setAside(name, place);
+    else if (this.knows(name)) this.setAside(name, place);
+    else return;
     removeEmptyFolders(name, place);
   }
 
@@ -134,6 +145,16 @@ export class OwnFiles {
   /** Must come before files are moved, if the folder may be of an earlier release. */
   adoptEarlier(): void {
     if (!this.hasRecord()) this.save(this.contentsByName);
+  }
+
+  /** A pull changes files, but not the record. Git has them, so a wrong guess loses nothing. */
+  private isPulled(name: string): boolean {
+    if (!this.kind.hasKitForm(name, this.placeOf(name))) return false;
+    this.committed ??= listCommitted(this.folder);
+    if (!this.committed.has(name)) return false;
+    if (this.knows(name)) return true;
+    this.earlier ??= this.kind.listEarlier(this.folder);
+    return this.earlier.has(name) && !UNMARKED.test(name);
   }
 
   private get contentsByName(): ContentsByName {
@@ -185,6 +206,17 @@ export class OwnFiles {
     move(place, placeIn(number));
     process.stdout.write(`${describeMove(this.placeOf(name), placeIn(number))}\n`);
   }
+}
+
+/** Lists the files below a folder that are as git's last commit has them. */
+function listCommitted(folder: string): ReadonlySet<string> {
+  const list = (...words: string[]): readonly string[] | undefined =>
+    runUserGit(folder, [...words, '-z', '--name-only', 'HEAD', '--']).output?.split('\0');
+  const changed = list('diff', '--relative', '--no-renames');
+  if (changed === undefined) return new Set();
+  const committed = new Set(list('ls-tree', '-r'));
+  for (const name of changed) committed.delete(name);
+  return committed;
 }
 
 /** Removes the folders of a file's name, unless they hold something else. */

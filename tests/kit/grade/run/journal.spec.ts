@@ -106,7 +106,7 @@ describe('a journal', () => {
   it('is found with its shards\' ones, and with what a merge of earlier kits left', () => {
     const names = ['journal-2-of-12.jsonl', 'journal.jsonl', 'merged.jsonl'];
     for (const name of [...names, 'kim.json', 'journal.json']) {
-      fs.writeFileSync(path.join(folder, name), '');
+      fs.writeFileSync(path.join(folder, name), '{"kind":"run"}\n');
     }
     expect(journalsIn(folder).map(name => path.basename(name))).to.deep.equal(names);
   });

@@ -11,6 +11,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {flotilla} from '../../cli/run-flotilla';
 import {filesBelow} from '../../compatibility/archive';
+import {commitAll, git} from '../../course-folder/course-clones';
 import {printedBy} from '../../course-folder/trial-course';
 import {madeQuestion} from '../../quiz/made-question';
 import {makeScratchFolder} from '../../submission/scratch-folder';
@@ -52,6 +53,8 @@ describe('somebody\'s own files', () => {
     expectRefusal(['grade', 'class', ...GRADING], 'has no journal');
     fs.renameSync(at('class'), at('gradescope'));
     expectRefusal(['grade', 'gradescope', '--out', '.', ...GRADING], 'holds the submissions');
+    fs.renameSync(at('gradescope'), at('hand-ins'));
+    expectRefusal(['grade', 'hand-ins', '--out', '.', ...GRADING], 'holds the submissions');
   });
 
   it('stay in a folder of results through grade, merge, replay, undo, compact and forget', () => {
@@ -60,7 +63,8 @@ describe('somebody\'s own files', () => {
     const names = [
       'canvas.csv', 'similarity.csv', 'moved-points.csv', 'feedback/essay.txt', 'report/dean.tex',
       'junit/ours.xml', 'gradescope/kim/log.ts', 'former/old.json', 'replays/notes.txt',
-      'verdicts/notes.txt', 'hand-ins/notes.txt', 'failures/notes.txt',
+      'verdicts/notes.txt', 'hand-ins/notes.txt', 'failures/notes.txt', 'merged.jsonl',
+      'hand-ins/202400010001/log.ts',
     ].map(name => `results/${name}`);
     plant(...names);
     fs.copyFileSync(at('results/kim.json'), at('results/appeal.json'));
@@ -78,6 +82,26 @@ describe('somebody\'s own files', () => {
     expect(read('results/appeal.json')).to.include('"submission": "kim"');
     expect(fs.readdirSync(at('results/junit'))).to.deep.equal(['ours.xml']);
     expect(fs.readdirSync(at('results/replays'))).to.deep.equal(['notes.txt']);
+  });
+
+  it('are not confused with the reports that git has brought from a colleague', () => {
+    run('grade', 'class', ...GRADING, '--out', 'ours');
+    fs.copyFileSync(at('ours/kim.json'), at('ours/appeal.json'));
+    writeFilesInto(top, [['ours/canvas.csv', 'Student,ID\n']]);
+    git(at('ours'), 'init');
+    git(at('ours'), 'config', 'core.autocrlf', 'true');
+    commitAll(at('ours'));
+    git(top, 'clone', 'ours', 'theirs');
+    writeFilesInto(top, [['class/newton/log.ts', 'export {};\n']]);
+    run('grade', 'class', ...GRADING, '--out', 'theirs');
+    git(at('theirs'), 'checkout', 'HEAD', '--', 'canvas.csv');
+    commitAll(at('theirs'));
+    git(at('ours'), 'pull', '--ff-only', '../theirs');
+    fs.appendFileSync(at('ours/feedback/kim.html'), 'mine');
+    const {out, code} = run('grade', 'forget', 'newton', '--yes', '--out', 'ours');
+    expect(filesBelow(at('ours/former'))).to.deep.equal(['edited-1/feedback/kim.html']);
+    expect(code, out).to.equal(0);
+    expect(fs.readdirSync(at('ours'))).to.include.members(['appeal.json', 'canvas.csv']);
   });
 
   it('are never replaced by the output of a command that reads them', () => {
