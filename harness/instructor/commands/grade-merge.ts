@@ -12,7 +12,7 @@ import {studentsOf} from '../points/grade';
 import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
-import {findGradedRules, isDefaultPolicy} from '../journal/graded-rules';
+import {findGradedRules, findTermJournal, isDefaultPolicy} from '../journal/graded-rules';
 import {hasGradingBeforeSchema8} from '../journal/former-rules';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
 import type {JournalLine, RunLine} from '../journal/journal';
@@ -60,18 +60,19 @@ async function mergeAndLeave(
   const reporting = setUpReporting(options);
   const file = journalFile(reporting.outFolder);
   const {outFolder} = reporting;
+  const sources = [...new Set([...journalsIn(outFolder), ...named].map(one => path.resolve(one)))];
+  const termJournal = findTermJournal(file, sources);
   const asked = options.policy === undefined ? undefined
-    : {policy: policyAsked(options.policy, outFolder, ...folders), policyFile: options.policy};
+    : {policy: policyAsked(options.policy, termJournal), policyFile: options.policy};
   if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
   if (options.lab !== undefined && options.roster === undefined) {
     throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
   }
   const labs = options.lab && labsAsked(options.lab).map(({number}) => number);
-  const sources = [...new Set([...journalsIn(outFolder), ...named].map(one => path.resolve(one)))];
   const before = pointsByStudent(classGradesInFolder(outFolder));
   try {
     const first = merge(sources, {...asked, outFolder});
-    const decided = asked ?? policyWithRulesOf(outFolder, first.run);
+    const decided = asked ?? policyWithRulesOf(termJournal, first.run);
     const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
     const from = decided ?? edited ?? renewedPolicy(first.run);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
@@ -103,19 +104,19 @@ async function mergeAndLeave(
 
 /**
  * A shard that began in an empty folder has the default rules, although the term may lack them.
- * Its policy is then decided again, for the folder that it is merged into.
+ * Its policy is then decided again, by the rules of the term's journal.
  *
  * @throws WrongUse
  */
-function policyWithRulesOf(outFolder: string, run: RunLine): PolicyFrom | undefined {
-  const graded = findGradedRules(outFolder);
+function policyWithRulesOf(termJournal: string, run: RunLine): PolicyFrom | undefined {
+  const graded = findGradedRules(termJournal);
   if (graded === undefined || !turnsRuleOn(graded, run.policy)) return undefined;
   const {policyFile} = run;
   if (policyFile === undefined && isDefaultPolicy(run)) {
-    return {policy: policyAsked(undefined, outFolder)};
+    return {policy: policyAsked(undefined, termJournal)};
   }
   if (policyFile !== undefined && fs.existsSync(policyFile)) {
-    return {policy: policyAsked(policyFile, outFolder), policyFile};
+    return {policy: policyAsked(policyFile, termJournal), policyFile};
   }
   throw new WrongUse('the new results have a safety cap or step points that the earlier ones ' +
     'lack, and their policy\'s file is not here: name it with --policy');

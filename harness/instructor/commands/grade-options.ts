@@ -6,7 +6,6 @@
  */
 import path from 'node:path';
 import {coursePaths, findCourseFolder} from '../course-folder/course';
-import {findReleasedRules, readCopyRecord, readOutline} from '../handout/releases';
 import {minutesIn, momentWith, offsetMs} from '../points/calendar';
 import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
@@ -15,7 +14,6 @@ import {policyInFolder} from '../journal/graded-rules';
 import {editedPolicy, lastPolicyIn} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {courseSpecFiles} from '../../scenario/course-tests';
-import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs, findGraded, folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
@@ -81,22 +79,22 @@ export function wholeLab(named: string, option: string): Lab {
 }
 
 /**
- * `--policy`, with the default rules that it omits. A course.json also goes by its own results.
+ * `--policy`, with the default rules that it omits. A course.json also goes by its own course.
  *
  * @param results the places whose grades the policy will count, the one that decides first.
  */
 export function policyAsked(file: string | undefined, ...results: readonly string[]): Policy {
-  if (file === undefined) return policyInFolder(DEFAULT_POLICY, ...results);
-  const isCourse = path.basename(file) === COURSE_FILE;
-  const ofCourse = isCourse ? [coursePaths(path.dirname(file)).resultsFolder] : [];
-  return policyInFolder(readPolicy(file, allLabs()), ...results, ...ofCourse);
+  if (file === undefined) return policyInFolder(DEFAULT_POLICY, {results});
+  const stated = readPolicy(file, allLabs());
+  if (path.basename(file) !== COURSE_FILE) return policyInFolder(stated, {results});
+  const {resultsFolder, studentKitFolder: copyFolder} = coursePaths(path.dirname(file));
+  return policyInFolder(stated, {results: [...results, resultsFolder], copyFolder});
 }
 
 /** Without a course, a copy's last release is all that shows by which rules its class goes. */
 export function policyForCopy(file: string, copyFolder: string): Policy {
   if (path.basename(file) === COURSE_FILE) return policyAsked(file);
-  const record = readCopyRecord(String(readOutline(copyFolder).get('package.json')));
-  return withDefaultRules(readPolicy(file, allLabs()), findReleasedRules(record));
+  return policyInFolder(readPolicy(file, allLabs()), {copyFolder});
 }
 
 /** The course.json around the current folder, for commands that have no `--course`. */
@@ -128,7 +126,7 @@ export function policyHere(file: string | undefined, outFolder: string): PolicyH
   if (last === undefined) return {policy: policyAsked(undefined, outFolder), notes: []};
   const notes = ['Policy: as in the last run; --policy names another'];
   const here = policyEditedSince(last, outFolder) ?? {...last, notes};
-  return {...here, policy: policyInFolder(here.policy, outFolder)};
+  return {...here, policy: policyInFolder(here.policy, {results: [outFolder]})};
 }
 
 /** The last policy's file as it is now; undefined unless it was edited. */

@@ -10,13 +10,13 @@ import {publicCourseTests} from '../handout/course-test-files';
 import {changedFiles, changesOfLab, changesOfText} from '../handout/release-changes';
 import {digestPages} from '../handout/page-sources';
 import type {PageSources} from '../handout/page-sources';
-import {listReleases, readCopyRecord, readOutline} from '../handout/releases';
+import {listReleases, readCopyRecord, readOutline, readReleasedRecord} from '../handout/releases';
 import {kitBuild} from '../../parts/build';
 import type {Versions} from '../../programs/versions';
 import {allLabs} from '../../scenario/labs';
 
 export function releasedVersions(copyFolder: string): Versions {
-  const {course = {}} = readCopyRecord(String(readOutline(copyFolder).get('package.json')));
+  const {course = {}} = readReleasedRecord(copyFolder);
   return Object.values(course).find(lab => lab.versions !== undefined)?.versions ?? {};
 }
 

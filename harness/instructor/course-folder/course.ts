@@ -99,7 +99,8 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   returnToOwnerAtExit(paths.folder);
   refreshKitLink(paths.folder);
   const stated = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
-  const policy = policyInFolder(stated, paths.resultsFolder);
+  const policy = policyInFolder(stated,
+    {results: [paths.resultsFolder], copyFolder: paths.studentKitFolder});
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
   return {
     ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,

@@ -110,6 +110,10 @@ export function readCopyRecord(packageText: string): CopyRecord {
   }
 }
 
+export function readReleasedRecord(folder: string): CopyRecord {
+  return readCopyRecord(String(readOutline(folder).get('package.json')));
+}
+
 /**
  * Returns the cap and the step points that a class has been shown, and undefined for any other
  * copy. Earlier kits did not record them, so the labs have to show them.

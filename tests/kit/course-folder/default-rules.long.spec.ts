@@ -6,9 +6,11 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {policyAsked} from '../../../harness/instructor/commands/grade-options';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {openCourse} from '../../../harness/instructor/course-folder/course';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
+import {undoAct} from '../../../harness/instructor/journal/undo';
 import {classGradesInFolder} from '../../../harness/instructor/points/class-grades';
 import type {Policy} from '../../../harness/instructor/points/policy';
 import type {ScoringRules} from '../../../harness/scenario/default-rules';
@@ -122,10 +124,21 @@ describe('the default rules', () => {
       expect(rulesIn()).to.equal(BOTH);
     });
 
-    it('stay off in a merge with a policy, also into a new folder', async () => {
+    it('stay off in a merge into a new folder, by the results that came first', async () => {
+      await grade({out: 'first', isOldKit: true});
+      await grade({out: 'second', lab: '2'});
+      expect(merge('second', 'named', trial.at('first'), '--policy', writePolicy(SECRET)).err)
+        .to.equal('');
+      expect(merge('first', 'plain', trial.at('second')).err).to.equal('');
+      expect([rulesIn('named'), rulesIn('plain')]).to.deep.equal([NEITHER, NEITHER]);
+    });
+
+    it('stay off if a new journal was copied into the folder', async () => {
       await grade({isOldKit: true});
-      expect(merge('results', 'all', '--policy', writePolicy(SECRET)).err).to.equal('');
-      expect(rulesIn('all')).to.equal(NEITHER);
+      await grade({out: 'second', lab: '2'});
+      fs.copyFileSync(trial.at('second/journal.jsonl'), trial.at('results/journal-1-of-1.jsonl'));
+      expect(merge('results', 'results').err).to.equal('');
+      expect(rulesIn()).to.equal(NEITHER);
     });
 
     for (const settings of [undefined, SECRET]) {
@@ -174,6 +187,19 @@ describe('the default rules', () => {
       recordAsOldKit();
       await trial.grade(1, 'class');
       expect(rulesIn('course/results')).to.equal(BOTH);
+    });
+
+    it('stay off if its students have a copy without them, before any grading', () => {
+      trial.write('course/student-kit/package.json', '{"flotilla": {"role": "student"}}');
+      const {policy, file} = trial.open();
+      expect([policy, policyAsked(file)].map(describeRules)).to.deep.equal([NEITHER, NEITHER]);
+    });
+
+    it('stay off if its only grading is undone', async () => {
+      await trial.grade(1, 'class');
+      recordAsOldKit();
+      undoAct(trial.at('course/results/journal.jsonl'), 1);
+      expect(describeRules(trial.open().policy)).to.equal(NEITHER);
     });
 
     it('stay off once it has graded without them, also in its release and autograder', async () => {
