@@ -1,5 +1,5 @@
 /**
- * Finds the earlier labs' files in which a part's own work is still unwritten.
+ * Finds the earlier labs' files in which a part's own work is unwritten or was not handed in.
  *
  * A stand-in would supply that work, so a mistake in the earlier lab would win the part's points.
  * The source decides, because that mistake can fail a test before it reaches the `todo`.
@@ -27,7 +27,8 @@ export function listUnwrittenFiles(
   return (part?.goesOnIn ?? [])
     .filter(file => firstLabWith(file) < lab.number && failedFiles.includes(file))
     .filter(file => {
-      const text = texts.get(file)?.toString('utf8') ?? '';
+      const text = texts.get(file)?.toString('utf8');
+      if (text === undefined) return true;
       return findInSource(text, OpenTodoFinder)?.includes(lab.number) === true;
     });
 }

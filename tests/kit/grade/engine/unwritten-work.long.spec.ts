@@ -21,12 +21,14 @@ const START_OF_APPEND = /^ {2}append\(.*\{$/m;
 describe('lab 7 after a mistake in lab 1', () => {
   const grader = suiteGrader();
 
-  async function verdictsWith(edit: (log: string) => string): Promise<Record<string, string>> {
+  /** Without an edit, the submission has no log at all. */
+  async function verdictsWith(edit?: (log: string) => string): Promise<Record<string, string>> {
     const folder = grader.newFolder();
     copyFolder(path.join(root, 'reference'), folder);
     const file = path.join(folder, 'log.ts');
     const broken = fs.readFileSync(file, 'utf8').replace(START_OF_APPEND, '$& throw new Error();');
-    fs.writeFileSync(file, `import {todo} from '#raft';\n${edit(broken)}`);
+    if (edit === undefined) fs.rmSync(file);
+    else fs.writeFileSync(file, `import {todo} from '#raft';\n${edit(broken)}`);
     const {labs: [lab]} = await grader.grade(folder, OPTIONS);
     return Object.fromEntries(lab!.scenarios.map(({name, verdict}) => [name, verdict]));
   }
@@ -34,6 +36,12 @@ describe('lab 7 after a mistake in lab 1', () => {
   it('gets no stand-in for an unwritten log in 7b, and gets one in 7c', async () => {
     const verdicts = await verdictsWith(log => log.replace(START_OF_7B, '$& todo(7, \'$1\');'));
     expect(verdicts[OF_7B]).to.be.oneOf(['failed', 'not written']);
+    expect(verdicts[OF_7C]).to.equal('passed');
+  });
+
+  it('gets none in 7b for a log that was not handed in', async () => {
+    const verdicts = await verdictsWith();
+    expect(verdicts[OF_7B]).to.not.equal('passed');
     expect(verdicts[OF_7C]).to.equal('passed');
   });
 
