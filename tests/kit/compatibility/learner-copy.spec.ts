@@ -1,4 +1,4 @@
-/** An update of a learner's copy keeps the way on which the copy begins. */
+/** An update of a copy keeps the choices that its package.json has stored. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
@@ -31,5 +31,18 @@ describe('an update of a learner\'s copy', () => {
 
     expect(updated).to.have.nested.property('flotilla.handout.selfStudy', true);
     expect(updated).not.to.have.nested.property('flotilla.handout.way');
+  });
+});
+
+describe('the next release of a class\'s copy', () => {
+  const stored = fs.readFileSync(fixture('class-copy-1', 'settings.json'), 'utf8');
+
+  it('keeps the stored cap, and gives the stored step points to a new lab', () => {
+    const updated = updatePackage(stored.replace('"labAtMost": 0.7', '"labAtMost": 0.6'));
+
+    for (const lab of [3, 4]) {
+      expect(updated).to.have.nested.property(`flotilla.course.${lab}`)
+        .that.includes({cap: 0.6, hasStepPoints: true, isWithoutPolicy: true});
+    }
   });
 });
