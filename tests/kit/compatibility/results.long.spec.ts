@@ -32,7 +32,7 @@ describe(`a class graded by ${RELEASES[0]}`, () => {
     stored = gradesIn(out);
     const {code, err} = flotilla([
       'grade', at('submissions'), '--plain', '--out', out, '--lab', '5', '--only', CLEO,
-      '--policy', at('policy.json'), '--roster', at('roster.csv'),
+      '--policy', at('policy.json'), '--roster', at('roster.csv'), '--file-times',
     ], bySize({usual: shortGrading(PASSED, FAILED), full: {}}));
     expect(code, err).to.equal(0);
     today = gradesIn(out);

@@ -7,13 +7,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {isUntouchedFrom} from '../../../harness/instructor/grader/engine/untouched';
+import {inlineExamples} from '../../../harness/instructor/handout/linked-examples';
 import {allLabs} from '../../../harness/scenario/labs';
 import {hashesIn} from '../../../harness/instructor/similarity/document';
 import {givenHashes} from '../../../harness/instructor/similarity/report';
 import {findUnitExamples} from '../../../harness/instructor/similarity/unit-examples';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {filesBelow} from './archive';
-import {RELEASES, unpacked} from './fixtures';
+import {LAST_RELEASE, RELEASES, unpacked} from './fixtures';
 import {manualFiles} from './manual/pages';
 
 describe('an untouched skeleton', () => {
@@ -41,10 +42,17 @@ describe('an untouched skeleton', () => {
   }
 });
 
-describe('the unit tests on today\'s pages and those of the last release', () => {
+describe('the unit tests on the pages of the last release', () => {
+  const tests = unpacked(LAST_RELEASE, 'tests');
+  const readReleased = (file: string): string | undefined => {
+    const place = path.join(tests.folder, path.posix.relative('tests', file));
+    return fs.existsSync(place) ? fs.readFileSync(place, 'utf8') : undefined;
+  };
+
   it('have nothing that similarity compares', async () => {
     const pages = (await manualFiles()).filter(({file}) => /^(labs\/|docs\/unit-tests)/.test(file));
-    const examples = pages.flatMap(({file, text}) => findUnitExamples(file, text));
+    const examples = pages.flatMap(({file, text}) =>
+      findUnitExamples(file, inlineExamples(file, text, readReleased)));
     expect(examples.map(({name}) => name)).to.include('tests/commit.test.ts');
     const hashes = hashesIn(examples.map(({text}) => text));
     const given = givenHashes();
