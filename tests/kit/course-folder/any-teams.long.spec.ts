@@ -16,7 +16,7 @@ import {
   makeTermWithNewPartners,
 } from './drawn-teams';
 import type {Download, Step, TeamTerm} from './drawn-teams';
-import {randomRuns, SEED} from './random-runs';
+import {randomRuns, redrawTerm, SEED} from './random-runs';
 import {nameFolder, STUDENTS} from './team-files';
 import type {Route} from './team-files';
 import {Reach} from './team-reach';
@@ -65,6 +65,11 @@ function expectSameStandings(
       expectSame(describeStanding(standing), describeStanding(expected[who]!), idOf(who));
     }
   });
+}
+
+async function expectSameByAnyRoute(term: TeamTerm): Promise<void> {
+  const expected = await enterWithPlainRosters(term);
+  for (const route of OTHER_ROUTES) await expectSameStandings(term, route, expected);
 }
 
 /** An entry for the group is copied when it is saved, so a later member is only listed. */
@@ -259,10 +264,10 @@ describe('any term with changing teams', () => {
     checkTerms(termsForAnyRoute, 4, term => expectStepsWithinReach(term, 'declaration')));
 
   it('has the same grades by any route', () =>
-    checkTerms(termsForAnyRoute, 4, async term => {
-      const expected = await enterWithPlainRosters(term);
-      for (const route of OTHER_ROUTES) await expectSameStandings(term, route, expected);
-    }));
+    checkTerms(termsForAnyRoute, 4, expectSameByAnyRoute));
+
+  it('lists a later member of a group although his partner is excused', () =>
+    expectSameByAnyRoute(redrawTerm(termsForAnyRoute.drawn, 17)));
 
   it('lifts the 0 of a whole team while its extension runs, and of nobody else', () => {
     const examples = [makeTermWithAbsentPair(), makeTermWithAbsentPairs()];
@@ -273,6 +278,9 @@ describe('any term with changing teams', () => {
     const examples = [makeTermWithLatePairs()];
     return checkTerms({...termsForAnyRoute, examples}, 3, expectZipToIgnoreMidterm);
   });
+
+  it('gives Canvas the points of a student without a submission', () =>
+    expectAgreeingExports(redrawTerm(termsForAnyRoute.drawn, 47), 'declaration on Canvas'));
 
   for (const route of ['worksheet', 'declaration on Canvas'] as const) {
     it(`has the same points in all exports by the route "${route}"`, () =>
