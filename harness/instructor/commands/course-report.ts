@@ -55,7 +55,7 @@ export function reportCourse(course: CourseFolder, request: ReportRequest = {}):
     areReportsBehind(course.resultsFolder, journal.recordedGrades());
   const grades = moodle === undefined
     ? change.record() : recordFreshWorksheet(moodle, labs, {course, change});
-  const code = report(grades, reporting);
+  const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
   // A pull has moved points before this command began, so only the others can be said to stand.
   if (hasNews && movesSince(change.before, grades).lines.length === 0) {

@@ -193,7 +193,10 @@ export class CourseChange {
   /** @throws WrongUse */
   constructor(private readonly course: CourseFolder, options: ChangeOptions = {}) {
     const {reporting, journal, before, takesUpRules = false} = options;
-    this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
+    this.reporting = {
+      ...reporting ?? setUpReporting(reportingOptionsFor(course)),
+      readLatest: () => this.journal.recordedGrades(),
+    };
     this.journal = journal ?? new CourseJournal(course);
     this.takesUpRules = this.journal.findRulesChange() !== undefined || takesUpRules;
     this.journal.refuseNewOwners();
@@ -226,9 +229,9 @@ export class CourseChange {
 
   /** Writes all reports, and prints each grade that moved and then one last line. */
   finish(grades: ClassGrades, summary: string, scope?: Scope): void {
-    const {outFolder, makers, files} = this.reporting;
+    const {outFolder, makers, files, readLatest} = this.reporting;
     const context = {...files, tell: () => undefined, warn: (line: string) => this.say(line)};
-    writeReports(grades, {outFolder, makers, context});
+    writeReports(grades, {outFolder, makers, context, readLatest});
     this.tellMoves(grades, summary, {scope, listsFirstGrades: true});
   }
 
@@ -239,12 +242,14 @@ export class CourseChange {
     const scope = options?.scope ?? (aboutRules.length === 0 ? undefined : () => false);
     const {lines, verdict} = movesSince(this.before, grades, {...options, scope});
     for (const note of [...this.journal.takeNotes(), ...aboutRules]) this.say(note);
-    const matters = findAllMatters(this.course, grades);
+    // The moves are this command's own, but the files also have those of an overlapping one.
+    const latest = this.journal.recordedGrades() ?? grades;
+    const matters = findAllMatters(this.course, latest);
     for (const {text} of matters.filter(({isRepeated}) => isRepeated)) this.say(text);
     const others = 'Graded by other tests than the rest (run: course regrade)';
     for (const note of naming(others, grades.others)) this.say(note);
     const pairs = pairStudents(this.before, pointsByStudent(grades));
-    const upload = findUploadFiles(outFolder, outShown, grades, listMovedLabs(pairs, grades));
+    const upload = findUploadFiles(outFolder, outShown, latest, listMovedLabs(pairs, grades));
     const advice = adviseInCourse(matters, upload, outShown);
     const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);

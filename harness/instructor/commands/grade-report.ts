@@ -174,10 +174,10 @@ function pathForCaller(file: string): string {
 function writeAll(
   classGrades: ClassGrades, reporting: Reporting, tell: (line: string) => void,
 ): string {
-  const {outFolder, outShown, makers, files} = reporting;
+  const {outFolder, outShown, makers, files, readLatest} = reporting;
   const matters = files.course === undefined ? findMatters(classGrades, reporting) : [];
   const context = {...files, matters, tell};
-  const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context});
+  const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context, readLatest});
   if (setAside.length > 0) {
     tell(`Not in these results: ${nameList(setAside)}. What an earlier run had of them is in ` +
       `${outShown}/${FORMER}/.`);

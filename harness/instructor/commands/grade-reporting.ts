@@ -53,6 +53,8 @@ export interface Reporting {
     ReportContext,
     | 'canvas' | 'moodle' | 'uploadLabs' | 'labsRequest' | 'keepsWorksheet' | 'questions'
     | 'course' | 'readFiles'>;
+  /** Returns the grades in a course's journal, at the moment when its reports are written. */
+  readonly readLatest?: () => ClassGrades | undefined;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }
