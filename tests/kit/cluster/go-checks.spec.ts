@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import {Cluster} from '../../../harness/protocols/raft/cluster/cluster';
+import {expectElected} from '../../../harness/protocols/raft/cluster/expectations';
 import {RaftWatch} from '../../../harness/protocols/raft/cluster/raft-watch';
 import type {ReportedState} from '../../../harness/protocols/raft/cluster/server-view';
 import type {Host} from '../../../harness/host/box';
@@ -131,6 +132,14 @@ describe('the checks of the Go labs', () => {
     expect(await claimOf(() => cluster.checkNoLeader())).to.match(/^S2 is leader of term 4 — /);
     cluster.isolate('S2');
     expect(await claimOf(() => cluster.checkNoLeader())).to.equal('nothing failed');
+  });
+
+  it('expectElected does not say that a server stood, if its term is unchanged', async () => {
+    const view = new Stage(follower(2)).cluster.view('S1');
+    const claimAfter = (termBefore: number) =>
+      claimOf(() => expectElected(view, {termBefore, facts: []}));
+    expect(await claimAfter(2)).to.match(/^S1 was told to stand for election, but is still in/);
+    expect(await claimAfter(1)).to.match(/^S1 stood for election and did not become leader/);
   });
 
   it('only a leader that has not won its term, or a forgotten vote, harms data', () => {

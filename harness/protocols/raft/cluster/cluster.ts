@@ -144,9 +144,10 @@ export class Cluster extends Boxes<RaftMessage> {
 
   /** Asks a server to stand, delivers every message, and expects that it has won. */
   async elect(server: ServerId, because?: Because): Promise<void> {
+    const termBefore = this.view(server).state.currentTerm;
     await this.startElection(server);
     await this.deliver();
-    expectElected(this.view(server), this.whatAllDid(), because);
+    expectElected(this.view(server), {termBefore, facts: this.whatAllDid()}, because);
   }
 
   /** Gives a leader a command. It is not sent to anybody yet. */

@@ -59,11 +59,15 @@ export function expectHeld(
 
 /** @throws LabFailure 'contract' if a server has not won that had the votes of a majority. */
 export function expectElected(
-  {id, state}: ServerView, facts: readonly Fact[], because: Because = WINNER,
+  {id, state}: ServerView,
+  {termBefore, facts}: {readonly termBefore: number; readonly facts: readonly Fact[]},
+  because: Because = WINNER,
 ): void {
   if (state.role === 'leader') return;
-  const claim = `${id} stood for election and did not become leader — it must win, because a ` +
-    'majority could vote for it.';
+  const outcome = state.currentTerm === termBefore
+    ? `was told to stand for election, but is still in term ${termBefore}`
+    : 'stood for election and did not become leader';
+  const claim = `${id} ${outcome} — it must win, because a majority could vote for it.`;
   throw new LabFailure({
     kind: 'contract', rule: 'candidate-wins-with-a-majority', claim, facts, why: because,
     compared: {actual: state.role, expected: 'leader'},

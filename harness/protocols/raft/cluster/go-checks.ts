@@ -63,7 +63,8 @@ export function termOf(views: readonly ServerView[], atMs: number): number {
 export function refuseRightfulLeader(
   leader: ServerView, views: readonly ServerView[], atMs: number,
 ): never {
-  const later = views.find(({state}) => state.currentTerm > leader.state.currentTerm);
+  const ahead = views.filter(({state}) => state.currentTerm > leader.state.currentTerm);
+  const later = latestLeader(ahead) ?? ahead[0];
   const claim = later === undefined
     ? `${leader.id} is ${roleAndTerm(leader)} — it has won that term, but the test expects no ` +
       'leader at this point.'
@@ -72,7 +73,10 @@ export function refuseRightfulLeader(
   throw new LabFailure({
     kind: 'contract', rule: 'leadership-ends-in-time', claim,
     form: later === undefined ? 'latest term' : 'earlier term',
-    facts: views.map(view => termFact(view, atMs)),
+    facts: views.map(({id, state}) => ({
+      who: id, atMs,
+      what: `${state.role === 'leader' ? 'leads' : 'is in'} term ${state.currentTerm}`,
+    })),
     why: {
       source: '§5.1',
       text: 'A leader steps down as soon as a request or an answer shows it a later term. Until ' +

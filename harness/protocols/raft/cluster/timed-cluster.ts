@@ -139,13 +139,14 @@ export class TimedCluster extends Cluster {
    * vote for nobody until an election timeout has passed (end of §6).
    */
   async letLead(server: ServerId, because?: Because): Promise<void> {
+    const termBefore = this.view(server).state.currentTerm;
     for (let attempt = 1; attempt <= LEAD_ATTEMPTS; attempt++) {
       if (this.view(server).state.role === 'leader') return;
       if (attempt > ATTEMPTS_AT_ONCE) await this.runFor(this.settings.electionTimeoutMs);
       await this.startElection(server);
       await this.deliver();
     }
-    expectElected(this.view(server), this.whatAllDid(), because);
+    expectElected(this.view(server), {termBefore, facts: this.whatAllDid()}, because);
   }
 
   /**

@@ -85,6 +85,11 @@ export const cases: Cases = {
   },
   samples: [
     {
+      variant: 'handleAppendEntries of lab 5 drops for entries',
+      unit: '5', test: 'complete', wasMarkedBy: 'no-leader-without-a-majority',
+      says: /^S2 has commands \[\] — it must be/,
+    },
+    {
       variant: 'handleRequestVote drops always',
       unit: '5', test: 'vote-and-crash', wasMarkedBy: 'holds-what-it-must',
       says: /^S3 has votedFor null — it must be S1/,
