@@ -129,6 +129,7 @@ describe('the first problem', () => {
 });
 
 describe('a step that fails for a mistake in a later one', () => {
+  const CLEARS = 'this.conversations.clear();';
   let mine: ReturnType<typeof copyOf>;
   before(() => {
     mine = copyOf('reference');
@@ -151,6 +152,8 @@ describe('a step that fails for a mistake in a later one', () => {
   });
 
   it('has pictures for the first three problems, of which a loss of data has moved up', () => {
+    const appendsACommand = 'this.server.append(\'no client sent this\');';
+    edit(mine.path, 'timing.ts', CLEARS, `${CLEARS} ${appendsACommand}`);
     const {out} = flotilla(['test', 'timing', '--step', '3', '--verbose', '--subject', mine.path]);
     const problems = out.split(/^Problem \d+ /m).slice(1, 5);
     expect(problems[1]).to.include('this bug can lose data');

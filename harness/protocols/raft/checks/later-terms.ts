@@ -15,6 +15,7 @@ import type {Handled, Handling} from './handling';
 export function laterTerms(handling: Handling): RaftCheck {
   /** The server had applied this index when the message arrived. */
   let lastApplied = 0;
+  let hasAppended = false;
   const findLater = ({state}: ServerView): Handled | undefined => {
     const {arrived} = handling;
     return arrived !== null && arrived.message.term > state.currentTerm ? arrived : undefined;
@@ -22,6 +23,7 @@ export function laterTerms(handling: Handling): RaftCheck {
   return {
     received({state}) {
       lastApplied = state.lastApplied;
+      hasAppended = false;
     },
     stateChanged(server, before, atMs) {
       const {state: {role, currentTerm}} = server;
@@ -33,11 +35,15 @@ export function laterTerms(handling: Handling): RaftCheck {
     logChanged(server, _from, removed, added, atMs) {
       const later = findLater(server);
       if (later?.message.type !== 'AppendEntries') return;
+      if (removed.length > 0) stayed(server, later, `changed its log for ${later.from}`, atMs);
       const {role, currentTerm} = server.state;
       // A leader may append its own entries during any input.
-      const isOwn = role === 'leader' && added.every(({term}) => term === currentTerm);
-      if (isOwn && removed.length === 0) return;
-      stayed(server, later, `changed its log for ${later.from}`, atMs);
+      hasAppended ||= role !== 'leader' || added.some(({term}) => term !== currentTerm);
+    },
+    // An answer says more than an append, so it gets its turn first.
+    inputDone(server, atMs) {
+      const later = hasAppended ? findLater(server) : undefined;
+      if (later !== undefined) stayed(server, later, `changed its log for ${later.from}`, atMs);
     },
     compacted(server, _applied, atMs) {
       const later = findLater(server);

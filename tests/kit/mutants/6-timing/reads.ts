@@ -88,8 +88,8 @@ export const mutants = mutantsOf(6, 'reads.ts', {
 
   // read
   'a-follower-says-nothing': {
-    mistake: 'A server that does not lead never answers a read.',
-    harms: 'progress',
+    mistake: 'A server that does not lead keeps a read waiting, and allows it once it leads.',
+    harms: 'data',
     edits: [['    if (state.role !== \'leader\') return Promise.resolve(false);\n', '']],
     caughtBy: ['read-follower', 'read-paused'],
     says: /No refusal of/,
