@@ -16,10 +16,6 @@ export function laterTerms(handling: Handling): RaftCheck {
   /** The server had applied this index when the message arrived. */
   let lastApplied = 0;
   let hasAppended = false;
-  const findLater = ({state}: ServerView): Handled | undefined => {
-    const {arrived} = handling;
-    return arrived !== null && arrived.message.term > state.currentTerm ? arrived : undefined;
-  };
   return {
     received({state}) {
       lastApplied = state.lastApplied;
@@ -33,7 +29,7 @@ export function laterTerms(handling: Handling): RaftCheck {
       stayed(server, arrived, 'took that term without an election', atMs);
     },
     logChanged(server, _from, removed, added, atMs) {
-      const later = findLater(server);
+      const later = findLater(handling, server);
       if (later?.message.type !== 'AppendEntries') return;
       if (removed.length > 0) stayed(server, later, `changed its log for ${later.from}`, atMs);
       const {role, currentTerm} = server.state;
@@ -42,11 +38,11 @@ export function laterTerms(handling: Handling): RaftCheck {
     },
     // An answer says more than an append, so it gets its turn first.
     inputDone(server, atMs) {
-      const later = hasAppended ? findLater(server) : undefined;
+      const later = hasAppended ? findLater(handling, server) : undefined;
       if (later !== undefined) stayed(server, later, `changed its log for ${later.from}`, atMs);
     },
     compacted(server, _applied, atMs) {
-      const later = findLater(server);
+      const later = findLater(handling, server);
       if (later?.message.type !== 'InstallSnapshot') return;
       const index = server.state.lastIncludedIndex;
       // A server may take its own snapshot during any input.
@@ -54,7 +50,7 @@ export function laterTerms(handling: Handling): RaftCheck {
       stayed(server, later, `installed the snapshot of ${later.from}`, atMs);
     },
     sent(server, _to, message, atMs) {
-      const later = findLater(server);
+      const later = findLater(handling, server);
       if (later === undefined) return;
       const yes = describeYes(message);
       if (yes !== undefined) stayed(server, later, yes, atMs);
@@ -62,6 +58,10 @@ export function laterTerms(handling: Handling): RaftCheck {
       stayed(server, later, `sent a message of term ${message.term}`, atMs);
     },
   };
+}
+
+function findLater({arrived}: Handling, {state}: ServerView): Handled | undefined {
+  return arrived !== null && arrived.message.term > state.currentTerm ? arrived : undefined;
 }
 
 function describeYes(message: RaftMessage): string | undefined {
