@@ -78,10 +78,6 @@ export function listFilesBelow(folder: string, inner: string): readonly string[]
   });
 }
 
-export function isReportName(name: string): boolean {
-  return FORMS.some(([pattern]) => pattern.test(name));
-}
-
 function hasKitForm(name: string, place: string): boolean {
   if (GRADE_FILE.test(name)) return submissionIn(place) !== undefined;
   if (name === MEMORY_FILE) return readCacheFile(place) !== undefined;

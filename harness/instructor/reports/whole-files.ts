@@ -10,6 +10,9 @@ import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {CannotWrite} from '../journal/journal';
 
+/** Git ignores '.part', but a browser's downloads have that ending too. */
+export const UNFINISHED = '.kit.part';
+
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
 /** @throws CannotWrite */
@@ -34,7 +37,7 @@ export function hasContent(file: string, content: Buffer): boolean {
 export function replaceFile(
   file: string, chunks: Iterable<Buffer>, onReady?: (beside: string, isSame: boolean) => void,
 ): void {
-  const beside = `${file}.part`;
+  const beside = file + UNFINISHED;
   // An error in making a chunk is no error of the disk.
   const onDisk = (write: () => void): void => {
     try {

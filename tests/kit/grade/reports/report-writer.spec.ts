@@ -13,7 +13,7 @@ describe('a report that cannot be written', () => {
   });
   afterEach(() => removeFolder(folder));
 
-  for (const blocker of ['grade.json', 'grade.json.part']) {
+  for (const blocker of ['grade.json', 'grade.json.kit.part']) {
     it(`leaves only the folder ${blocker} that was in its way`, () => {
       const notes = path.join(folder, blocker, 'notes.txt');
       fs.mkdirSync(path.dirname(notes));

@@ -64,7 +64,7 @@ describe('somebody\'s own files', () => {
       'canvas.csv', 'similarity.csv', 'moved-points.csv', 'feedback/essay.txt', 'report/dean.tex',
       'junit/ours.xml', 'gradescope/kim/log.ts', 'former/old.json', 'replays/notes.txt',
       'verdicts/notes.txt', 'hand-ins/notes.txt', 'failures/notes.txt', 'merged.jsonl',
-      'hand-ins/202400010001/log.ts',
+      'hand-ins/202400010001/log.ts', 'grades.csv.part', 'feedback.zip.part',
     ].map(name => `results/${name}`);
     plant(...names);
     fs.copyFileSync(at('results/kim.json'), at('results/appeal.json'));
