@@ -15,7 +15,7 @@ import {
   drawTeamTerms, makeTermWithAbsentPair, makeTermWithAbsentPairs, makeTermWithLatePairs,
   makeTermWithNewPartners,
 } from './drawn-teams';
-import type {Download, Step, TeamTerm} from './drawn-teams';
+import type {Download, Step, TeamTerm, Upload} from './drawn-teams';
 import {randomRuns, redrawTerm, SEED} from './random-runs';
 import {nameFolder, STUDENTS} from './team-files';
 import type {Route} from './team-files';
@@ -174,6 +174,15 @@ function expectRulings(staff: TeamStaff, reach: Reach, standings: readonly Stand
   }
 }
 
+/** Moodle gives a group's file to today's members, so the hold of a later one withholds it too. */
+function listReaders(upload: Upload, {steps}: TeamTerm, route: Route): readonly number[] {
+  if (route !== 'worksheet') return upload.members;
+  const later = steps.flatMap(step => (step.type === 'download' ? step.uploads : []))
+    .filter(other => other.lab > upload.lab)
+    .filter(other => nameFolder(other, route) === nameFolder(upload, route));
+  return [upload, ...later].flatMap(({members}) => members);
+}
+
 function expectAgreeingExports(term: TeamTerm, route: Route): Promise<void> {
   const settings = {formats: ['moodle', 'feedback']};
   return withStaff(new TeamStaff(term, route, settings), async staff => {
@@ -183,7 +192,7 @@ function expectAgreeingExports(term: TeamTerm, route: Route): Promise<void> {
     const withdrawn = term.steps.flatMap(step => (step.type === 'withdrawal' ? [step.upload] : []));
     const teamsByFolder = new Map(last.uploads
       .filter(upload => !withdrawn.includes(upload))
-      .map(upload => [nameFolder(upload, route), upload.members]));
+      .map(upload => [nameFolder(upload, route), listReaders(upload, term, route)]));
     const expectEqualPoints = (step: Step): void => {
       exports.expectEqualGradebooks();
       if (step.type === 'download' && route === 'worksheet') exports.expectEqualWorksheet(step.lab);
@@ -281,6 +290,9 @@ describe('any term with changing teams', () => {
 
   it('gives Canvas the points of a student without a submission', () =>
     expectAgreeingExports(redrawTerm(termsForAnyRoute.drawn, 47), 'declaration on Canvas'));
+
+  it('withholds the page of a group on Moodle whose later member is held', () =>
+    expectAgreeingExports(redrawTerm(termsForAnyRoute.drawn, 65), 'worksheet'));
 
   for (const route of ['worksheet', 'declaration on Canvas'] as const) {
     it(`has the same points in all exports by the route "${route}"`, () =>
