@@ -117,7 +117,7 @@ class Term {
       const isInTable = before === undefined && lab === graded?.lab;
       const start = `${NAMES[who]} (${idOf(who)})  lab ${lab}: `;
       // The zeros of a first grading are no moves, and neither is their end when it is undone.
-      const isUngraded = cells.every(cell => cell.lab !== lab || cell.now === undefined);
+      const isUngraded = !model.isGraded(lab) && now === undefined;
       if (before === now) expect(printed).to.not.include(start);
       else if (!isInTable && !(isUngraded && before === 0)) {
         expect(printed).to.include(`${start}${before ?? 'none'} -> ${now ?? 'none'}`);

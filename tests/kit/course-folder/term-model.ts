@@ -50,8 +50,11 @@ export class TermModel {
 
   /** All labs are overdue, so a lab is 0 points once anybody was graded in it. */
   cell(who: number, lab: number): number | undefined {
-    const isGraded = this.acts(lab).some(({type}) => type === 'grade');
-    return this.points(who, lab) ?? (isGraded ? 0 : undefined);
+    return this.points(who, lab) ?? (this.isGraded(lab) ? 0 : undefined);
+  }
+
+  isGraded(lab: number): boolean {
+    return this.acts(lab).some(({type}) => type === 'grade');
   }
 
   points(who: number, lab: number): number | undefined {
