@@ -19,10 +19,13 @@ import {listHuntedFiles, nameLabs} from '../handout/recoverable-labs';
 import type {LastRelease} from '../handout/releases';
 import {listOwnSections, NO_SECTION} from '../points/due-dates';
 import type {DueFor} from '../points/due-dates';
+import {lateRuleFrom} from '../points/late-rule';
 import {deadlineMs} from '../points/missed-labs';
 import {PersonalActs} from '../points/personal-acts';
 import {DEFAULT_POLICY, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
+
+const DAY_MS = 86_400_000;
 
 export interface Releasing {
   readonly last: Pick<LastRelease, 'files' | 'labs'> | undefined;
@@ -71,13 +74,22 @@ function whyNotDue(
   lab: number, policy: Policy, course: CourseFolder | undefined,
 ): string | undefined {
   if (policy.labs[lab]?.due === undefined) return 'no due date';
-  const hasTime = (student: DueFor): boolean => deadlineMs(lab, student, policy) >= Date.now();
   const sectionsFor = (): readonly string[] => [NO_SECTION, ...Object.keys(policy.sections ?? {})];
-  if (hasTime({entries: [], sectionsFor})) return 'not yet due';
+  if (deadlineMs(lab, {entries: [], sectionsFor}, policy) >= Date.now()) return 'not yet due';
   // The policy's extensions count from the latest tutor group's date, because no roster is read.
-  const isExtended = hasTime({entries: Object.values(policy.students), sectionsFor}) ||
-    course !== undefined && listRecordedExtensions(course, lab).some(hasTime);
-  return isExtended ? 'an extension is running' : undefined;
+  const ofPolicy = {entries: Object.values(policy.students), sectionsFor};
+  const recorded = course === undefined ? [] : listRecordedExtensions(course, lab);
+  const lastMs = Math.max(...[ofPolicy, ...recorded].map(one => deadlineMs(lab, one, policy)));
+  if (lastMs >= Date.now()) return 'an extension is running';
+  const mayBeFree = lastMs + mostFreeDays(policy) * DAY_MS >= Date.now();
+  return mayBeFree ? 'free late days may be running' : undefined;
+}
+
+/** A student may have saved all free and excused days for one lab. */
+function mostFreeDays({late, students}: Policy): number {
+  const {free, unitsPerDay} = lateRuleFrom(late);
+  const excused = Object.values(students).map(({excusedDays = 0}) => excusedDays);
+  return free / unitsPerDay + Math.max(0, ...excused);
 }
 
 /** Lists each row's extensions from `course extend` and from Moodle's worksheets. */
