@@ -110,6 +110,7 @@ function addGradingCommands(course: Command): void {
     .option('--moodle <file>', 'fill in this fresh Moodle worksheet, and take extensions from it')
     .option('--anyway', 'accept an edit of the teams that gives graded work to other students, ' +
       'or a worksheet that seems to be for another lab')
+    .option('--file-times', FILE_TIMES)
     .action(lazily(() =>
       require('./course-report') as typeof import('./course-report'), 'courseReportCommand'));
 }

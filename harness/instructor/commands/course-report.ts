@@ -31,6 +31,7 @@ export interface ReportRequest {
   readonly moodle?: string;
   /** Accepts an edit of the teams that gives graded work to others, or a doubtful worksheet. */
   readonly anyway?: boolean;
+  readonly fileTimes?: boolean;
 }
 
 export async function courseReportCommand(
@@ -41,8 +42,8 @@ export async function courseReportCommand(
 
 /** Returns the exit code. @throws WrongUse */
 export function reportCourse(course: CourseFolder, request: ReportRequest = {}): number {
-  const {anyway = false} = request;
-  const journal = new CourseJournal(course, {acceptsNewOwners: true});
+  const {anyway = false, fileTimes = false} = request;
+  const journal = new CourseJournal(course, {acceptsNewOwners: true, acceptsFileTimes: fileTimes});
   const labs = chooseLabs(request, journal);
   const asked = setUpLabReporting(course, request, labs);
   const labsRequest = request.labs === undefined ? {} : {labs, reported: labs};

@@ -12,6 +12,7 @@ import {studentsOf} from '../points/grade';
 import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
 import {findGradedRules, findTermJournal, isDefaultPolicy} from '../journal/graded-rules';
 import {hasGradingBeforeSchema8} from '../journal/former-rules';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
@@ -22,6 +23,7 @@ import type {PolicyFrom} from '../journal/last-policy';
 import {journalFilesOf, merge} from '../journal/merge';
 import type {Merged} from '../journal/merge';
 import {gatherInto} from '../journal/one-journal';
+import {describeSettled, listNewlyChargedLabs, refuseCharges} from '../points/new-late-rule';
 import {pointsByStudent} from '../points/point-changes';
 import {linesOfRoster} from '../people/roster-correction';
 import {tidy} from '../../report/look';
@@ -34,6 +36,7 @@ import {findOpenDoubts, report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
+import type {TimeFlags} from './required-times';
 import {notesOnRules} from './rules-matters';
 import {leave, print} from '../../cli/leave';
 import {naming, notesOnStudents} from '../people/who-is-who';
@@ -41,7 +44,7 @@ import {copyFindings} from '../reports/findings';
 import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
 
-export interface MergeCommandOptions extends ReportingOptions {
+export interface MergeCommandOptions extends ReportingOptions, TimeFlags {
   readonly policy?: string;
   readonly roster?: string;
   readonly lab?: readonly string[];
@@ -65,17 +68,19 @@ async function mergeAndLeave(
   const asked = options.policy === undefined ? undefined
     : {policy: policyAsked(options.policy, termJournal), policyFile: options.policy};
   if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
-  if (options.lab !== undefined && options.roster === undefined) {
-    throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
-  }
-  const labs = options.lab && labsAsked(options.lab).map(({number}) => number);
-  const before = pointsByStudent(classGradesInFolder(outFolder));
+  const labs = listCorrectedLabs(options);
+  const earlier = classGradesInFolder(outFolder);
+  const before = pointsByStudent(earlier);
   try {
     const first = merge(sources, {...asked, outFolder});
     const decided = asked ?? policyWithRulesOf(termJournal, first.run);
     const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
     const from = decided ?? edited ?? renewedPolicy(first.run);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
+    const charged = listLabsToCharge(earlier, first, from);
+    if (charged.length > 0 && options.fileTimes !== true) {
+      refuseCharges(merge(sources, {...from, outFolder}), charged, {names: listDated(lines), labs});
+    }
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     for (const note of notesOnFolders(sources, first)) print(tidy(note, reporting.look));
     keep(file, sources, {from, lines});
@@ -100,6 +105,29 @@ async function mergeAndLeave(
     }
     throw error;
   }
+}
+
+/** @throws WrongUse */
+function listCorrectedLabs({lab, roster}: MergeCommandOptions): readonly number[] | undefined {
+  if (lab !== undefined && roster === undefined) {
+    throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
+  }
+  return lab && labsAsked(lab).map(({number}) => number);
+}
+
+/** Lateness may have been free in the folder's own results, or in a run that is merged in. */
+function listLabsToCharge(
+  earlier: ClassGrades | undefined, {handIns, run}: Merged, from: PolicyFrom | undefined,
+): readonly number[] {
+  const known = new Set(earlier?.journal?.runs.map(({at}) => at));
+  const added = handIns.runs.filter(({at}) => !known.has(at));
+  const settled = earlier === undefined ? added : [describeSettled(earlier), ...added];
+  return listNewlyChargedLabs(settled, handIns.acts, (from ?? run).policy);
+}
+
+/** Lists the submissions to which a corrected roster gives a time. */
+function listDated(lines: readonly JournalLine[]): ReadonlySet<string> {
+  return new Set(lines.flatMap(line => (line.kind === 'seen' ? line.submission : [])));
 }
 
 /**

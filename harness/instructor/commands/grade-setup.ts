@@ -70,6 +70,7 @@ export interface GradeOptions extends ReportingOptions, SandboxFlags, TimeFlags 
   readonly roster?: string;
   readonly fileNames?: string;
   readonly similarity?: boolean;
+  readonly anyway?: boolean;
   /** Questions to ask in person, on the instructor's pages. */
   readonly questions?: boolean;
   readonly past?: readonly string[];
@@ -135,8 +136,8 @@ export function setUp(
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
   const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
-  const {act, notes: ofWorksheet} = withDates(gradingAct(course?.shown ?? folder, labs, policy),
-    reporting, {submissions, policy, filter});
+  const grading = gradingAct(course?.shown ?? folder, labs, policy, options);
+  const {act, notes: ofWorksheet} = withDates(grading, reporting, {submissions, policy, filter});
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
     ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
@@ -239,11 +240,16 @@ export function workersAsked(
   };
 }
 
-function gradingAct(download: string, labs: readonly Lab[], policy: Policy): ActLine {
+function gradingAct(
+  download: string, labs: readonly Lab[], policy: Policy, {fileTimes}: TimeFlags,
+): ActLine {
   const source = path.basename(path.resolve(download));
   const graded = labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number);
   const labsLeftOut = labs.map(({number}) => number).filter(lab => !graded.includes(lab));
-  return newAct({type: 'grade', labs: graded, source, ...labsLeftOut.length > 0 && {labsLeftOut}});
+  return newAct({
+    type: 'grade', labs: graded, source, ...labsLeftOut.length > 0 && {labsLeftOut},
+    ...fileTimes === true && {acceptsFileTimes: true},
+  });
 }
 
 /** Adds the dates of Moodle's worksheet to a grading. They count in the lab that it is for. */

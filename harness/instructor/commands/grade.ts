@@ -13,6 +13,7 @@ import {gradeClass} from '../grader/grade-class';
 import type {GradedClass} from '../grader/grade-class';
 import {makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {journalFile} from '../journal/journal';
+import {refuseNewLateRule} from '../points/new-late-rule';
 import {pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
 import {labsWorthPoints} from '../journal/run-line';
@@ -33,7 +34,7 @@ import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
 import {notesOnRules} from './rules-matters';
-import {doubtsAboutOwnTests, warn} from './run-checks';
+import {checkRun} from './run-checks';
 import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
 import {definedFields} from '../../host/json';
 import {tidy} from '../../report/look';
@@ -68,13 +69,12 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   if (isTour) print(...tourIntroduction(submissions.length, folderShown));
   else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
-  const before = shard === undefined ? readEarlierPoints(setup) : [];
+  const before = shard === undefined ? readEarlierPoints(setup, options) : [];
   if (options.dryRun === true) {
     await tellDryRun(setup);
     await leave(0);
   }
-  const aboutTests = await doubtsAboutOwnTests(setup.run);
-  warn(aboutTests);
+  const aboutTests = await checkRun(setup.run, options);
   const graded = await runGrading(setup, isTour ? TOUR_PROGRESS : undefined);
   const classGrades = keepDownloadFindings(
     setup,
@@ -96,11 +96,20 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   await leave(code);
 }
 
-/** Also prints what today's rules change in them. */
-function readEarlierPoints({outFolder, isSample, look}: Setup): readonly StudentPoints[] {
+/** Also prints what today's rules change in them. @throws WrongUse */
+function readEarlierPoints(setup: Setup, {fileTimes}: GradeOptions): readonly StudentPoints[] {
+  const {outFolder, isSample, look} = setup;
   const grades = classGradesInFolder(outFolder, {withSamples: isSample});
-  if (!isSample) print(...notesOnRules(outFolder, grades).map(note => tidy(note, look)));
+  if (isSample) return pointsByStudent(grades);
+  if (fileTimes !== true) checkEarlierTimes(setup, grades);
+  print(...notesOnRules(outFolder, grades).map(note => tidy(note, look)));
   return pointsByStudent(grades);
+}
+
+/** The policy of a run also counts for the work that it does not grade. @throws WrongUse */
+export function checkEarlierTimes(setup: Setup, before: ClassGrades | undefined): void {
+  const redated = {names: gradedNames(setup), labs: labsWorthPoints(setup.run)};
+  refuseNewLateRule({resultsFolder: setup.outFolder, before, policy: setup.run.policy, redated});
 }
 
 function tellMoves(before: readonly StudentPoints[], classGrades: GradedClass, setup: Setup): void {

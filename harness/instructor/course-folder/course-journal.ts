@@ -15,6 +15,7 @@ import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {RUBRIC} from '../points/entries';
 import type {Grade} from '../points/grade';
+import {refuseNewLateRule} from '../points/new-late-rule';
 import type {Row} from '../people/people';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {RulesChange} from '../journal/former-rules';
@@ -45,6 +46,8 @@ interface JournalState {
 interface JournalOptions {
   /** If true, an edit of the teams may give graded work to other students. */
   readonly acceptsNewOwners?: boolean;
+  /** If true, a new late rule may charge graded work by the dates of its files. */
+  readonly acceptsFileTimes?: boolean;
   /** A new course takes over the results in this folder, so the earlier reports are there. */
   readonly takenOver?: string;
 }
@@ -123,6 +126,10 @@ export class CourseJournal {
       const state = this.read();
       const edits = this.listEdits();
       if (changesClassList(edits, state)) this.gradesAfter(edits);
+      if (edits.length > 0 && this.options.acceptsFileTimes !== true) {
+        const {resultsFolder, policy} = this.course;
+        refuseNewLateRule({resultsFolder, policy, before: state.grades()});
+      }
       const ownerChanges = this.findOwnerChanges();
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
       const lists = ownerChanges.length === 0

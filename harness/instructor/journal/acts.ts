@@ -134,6 +134,8 @@ export type ActDetails =
     readonly source: string;
     /** These labs were asked for too, but were worth 0 points. */
     readonly labsLeftOut?: readonly number[];
+    /** True if the grading had --file-times. */
+    readonly acceptsFileTimes?: true;
     readonly worksheet?: WorksheetRecord;
   }
   | {readonly type: 'worksheet'; readonly worksheet: WorksheetRecord}

@@ -63,6 +63,16 @@ describe('a course with tests of its own', () => {
     });
   }
 
+  it('grades nobody with plain grade either, if the reference fails one', () => {
+    trial.write(HIDDEN, specHolding('1 1 1'));
+    const {status, stderr} = spawnSync(process.execPath, [
+      path.join(root, 'harness/cli/flotilla.js'), 'grade', 'lab1', '--lab', '1', '--file-times',
+      '--policy', 'course/course.json',
+    ], {cwd: trial.root, encoding: 'utf8'});
+    expect(stderr).to.include(FAILED).and.include('add --anyway');
+    expect(status).to.equal(2);
+  });
+
   it('keeps its journal, and gets a remedy, if a test imports a removed file', async () => {
     await grade();
     const journal = trial.read('results/journal.jsonl');
