@@ -8,6 +8,8 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../harness/instructor/journal/journal';
 import {readLines} from '../../../harness/instructor/journal/journal-lines';
 import {classGradesIn} from '../../../harness/instructor/points/class-grades';
+import {RECORD_FOLDER} from '../../../harness/instructor/reports/own-files';
+import {removeNow} from '../../../harness/system/remove-folder.js';
 import {dueOn, handedInOn, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('a late submission without the partner', () => {
@@ -91,6 +93,7 @@ describe('a late submission without the partner', () => {
     expect(status()).not.to.include('corrected rules');
     const rows = 'submission,student id,total\ns100,s100,6\ns101,s101,9\n';
     course.write('course/results/grades.csv', rows);
+    removeNow(course.at(`course/results/${RECORD_FOLDER}`));
     expect(status()).to.include('earlier reports: Ada Lovelace (s100) 6 -> 9. ');
   });
 
