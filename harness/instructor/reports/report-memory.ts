@@ -6,6 +6,9 @@
  */
 import crypto from 'node:crypto';
 import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
+import {journalFile} from '../journal/journal';
+import {ForgottenFilter} from '../people/forgotten-filter';
+import type {Student} from '../points/grade';
 import type {GivenMarks} from './formats/report-maker';
 import type {OwnFiles} from './own-files';
 import {MEMORY_FILE} from './report-files';
@@ -14,6 +17,7 @@ export class ReportMemory implements GivenMarks {
   private readonly marks: Set<string>;
   private readonly file: string;
   private readonly savedCount: number;
+  private forgotten: ForgottenFilter | undefined;
 
   constructor(private readonly own: OwnFiles) {
     this.file = own.placeOf(MEMORY_FILE);
@@ -27,6 +31,11 @@ export class ReportMemory implements GivenMarks {
 
   noteGiven(mark: string): void {
     this.marks.add(markDigest(mark));
+  }
+
+  isForgotten(student: Student): boolean {
+    this.forgotten ??= new ForgottenFilter([journalFile(this.own.folder)]);
+    return this.forgotten.filterList([{name: '', student}]).length === 0;
   }
 
   save(): void {

@@ -3,7 +3,8 @@
  *
  * 1. After an upload that the kit advises, each cell equals totals.csv, or an item names it. The
  *    exceptions are held grades, an omitted lab whose upload was skipped, and marks that neither an
- *    export nor memory.bin shows. No term removes a column.
+ *    export nor memory.bin shows. No term removes a column. Moodle also skips a row that was graded
+ *    since its worksheet was downloaded, and the kit cannot see that.
  * 2. No upload clears a person's mark that the export showed, unless the kit gave the same value.
  *
  * random-runs.ts says how to draw more.

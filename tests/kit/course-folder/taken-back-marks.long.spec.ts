@@ -2,6 +2,8 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {ownReports} from '../../../harness/instructor/reports/report-files';
+import {ReportMemory} from '../../../harness/instructor/reports/report-memory';
 import {Exports} from './agreeing-exports';
 import type {Column} from './platform-models';
 import {printedBy, tickOnEachLook} from './trial-course';
@@ -9,7 +11,7 @@ import {TeamStaff, withStaff} from './trial-teams';
 import {UploadStaff} from './trial-uploads';
 import type {Command, Route} from './trial-uploads';
 
-const [ADA, BEN, CLEO] = [0, 1, 2];
+const [ADA, BEN, CLEO, EVE] = [0, 1, 2, 4];
 const LEAVES = 'leaves marks on the platform that totals.csv does not have: ';
 
 describe('after an upload,', () => {
@@ -98,6 +100,15 @@ describe('after an upload,', () => {
       expect(staff.readStatus()).to.include(`${LEAVES}0.00 in lab 1 of Cleo Ash`);
     });
 
+    it('loses a 0 that only the memory.bin of 0.10.0 shows', async () => {
+      staff.loseMemory();
+      const memory = new ReportMemory(ownReports(staff.trial.open().resultsFolder));
+      memory.noteGiven('Lab 1 (91) 4102 0');
+      memory.save();
+      await upload('extend', CLEO);
+      expect(read(CLEO)).to.equal('');
+    });
+
     it('may keep an excuse that staff have confirmed with 0.10.0', async () => {
       staff.markOnPlatform(CLEO, 'lab 1', 'EX');
       staff.exportAgain();
@@ -151,6 +162,19 @@ describe('after an upload,', () => {
     staff.exportAgain();
     await upload('report', ADA, 1);
     expect(read(ADA, 'lab 2')).to.equal('5');
+  });
+
+  it('an item names the mark of a student whom an undo takes out of the class', async () => {
+    staff = new UploadStaff('Canvas');
+    const {trial} = staff;
+    trial.write('course/export.csv', staff.platform.exportCanvas());
+    trial.write('course/students.csv', 'id,name,email\ns104,Eve Stone,eve@school.example\n');
+    trial.edit({gradebook: {file: 'export.csv'}});
+    await run('grade', EVE);
+    await upload('grade', BEN);
+    await upload('undo');
+    expect(read(BEN)).to.equal('5');
+    expect(staff.readStatus()).to.include(`${LEAVES}any uploaded mark in lab 1 of Ben Moog`);
   });
 
   it('an empty cell that would clear a partner\'s mark is a doubt', async () => {

@@ -37,8 +37,9 @@ interface Place {
 export function decideCell({grade, part}: Place, known: KnownCell, importer: Importer): Decision {
   const {exported, mayHaveNewerMark} = known;
   const mayHaveOwnMark = exported === 'own mark' || mayHaveNewerMark;
-  // A student who has left the class may still need her marks, and may have been forgotten.
-  if (grade === undefined || grade.held !== undefined) return {kind: 'left alone', differs: false};
+  // A student who has left the class may still need her marks.
+  if (grade === undefined) return {kind: 'left alone', differs: mayHaveOwnMark};
+  if (grade.held !== undefined) return {kind: 'left alone', differs: false};
   const points = surePoints(grade, part);
   if (points !== undefined) {
     if (exported === 'foreign excuse') return {kind: 'left alone', differs: true};

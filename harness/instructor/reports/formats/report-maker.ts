@@ -7,7 +7,7 @@
  */
 import type {GradedTexts} from '../../../submission/checksum';
 import type {ExtraKind} from '../../points/extras';
-import type {Grade, LabGrade} from '../../points/grade';
+import type {Grade, LabGrade, Student} from '../../points/grade';
 import type {Policy} from '../../points/policy';
 import type {UsedItem} from '../../points/rubric-use';
 import type {AskedAbout} from '../../exams/ask-submission';
@@ -90,6 +90,8 @@ export interface GroupUpload {
 export interface GivenMarks {
   hasGiven(mark: string): boolean;
   noteGiven(mark: string): void;
+  /** A student who was forgotten in another clone may still have marks in this one's memory. */
+  isForgotten(student: Student): boolean;
 }
 
 /** Something that staff should settle. No command advises an upload that it can change. */

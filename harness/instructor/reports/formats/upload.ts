@@ -74,7 +74,7 @@ export class Upload {
     const mark = this.table.cell(place.student.row, place.column).trim();
     const known = {
       exported: this.classifyMark(place, mark),
-      mayHaveNewerMark: this.context.memory?.hasGiven(this.keyOfAnyMark(place)) === true,
+      mayHaveNewerMark: this.mayHaveNewerMark(place),
     };
     return {...place, mark, known, decision: decideCell(place, known, this.form.importer)};
   }
@@ -102,7 +102,9 @@ export class Upload {
 
   /** Names the cells of one column that will differ from totals.csv after the upload. */
   raiseDiffering(cells: readonly Cell[], remedy: string): void {
-    const items = cells.map(cell => toItem(cell,
+    const isForgotten = ({grade, student}: Cell): boolean =>
+      grade === undefined && this.context.memory?.isForgotten(student.student) === true;
+    const items = cells.filter(cell => !isForgotten(cell)).map(cell => toItem(cell,
       `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
     this.raise('leaves marks on the platform that totals.csv does not have', items, {
       words: ['mark stays on the platform', 'marks stay on the platform'], remedy,
@@ -150,6 +152,13 @@ export class Upload {
     if (mark === '') return 'nothing';
     if (this.context.memory?.hasGiven(this.keyOfMark(place, mark)) === true) return 'own mark';
     return mark.toUpperCase() === EXCUSED ? 'foreign excuse' : 'foreign mark';
+  }
+
+  private mayHaveNewerMark(place: CellPlace): boolean {
+    const keys = [this.keyOfAnyMark(place)];
+    // The memory of 0.10.0 has only the keys of values, and a 0 is what staff mostly take back.
+    if (this.form.gradedAtColumn === undefined) keys.push(this.keyOfMark(place, '0'));
+    return keys.some(key => this.context.memory?.hasGiven(key));
   }
 
   private keyOfMark({student, column}: CellPlace, mark: string): string {
