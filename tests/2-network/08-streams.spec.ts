@@ -4,17 +4,35 @@
  * Source: the framing of lab.ts.
  */
 import {Buffer} from '../../harness/host/surroundings';
+import type {Json} from '../../harness/raft';
 import {lab, scenario, section} from '../../harness/scenario';
 import {EncodingScript} from './encoding-script';
-import {announced, message} from './frame-stream';
+import {announced, message, streamOf} from './frame-stream';
 import {
-  AT_ONCE, KEEPS_ITS_BYTES, NOT_KEPT, OWN_MEMORY, OWN_STATE, REFUSED_AT_ONCE,
+  ANY_CHUNKS, AT_ONCE, KEEPS_ITS_BYTES, NOT_KEPT, OWN_MEMORY, OWN_STATE, REFUSED_AT_ONCE,
 } from './framing-rules';
 import {FramingScript} from './framing-script';
 
 const first = message({term: 1}).bytes;
 const second = message({term: 2}).bytes;
+const LONG_TEXT = 'x'.repeat(300);
+const long = message(LONG_TEXT).bytes;
 const MIB = 1024 * 1024;
+
+function cutAt(bytes: Uint8Array, position: number): readonly Uint8Array[] {
+  return [bytes.subarray(0, position), bytes.subarray(position)];
+}
+
+/**
+ * Checks a test's preparation: these chunks give their messages while nothing disturbs the decoder.
+ * A frame that is missing afterwards was not merely dropped.
+ */
+function expectUndisturbed(
+  framing: FramingScript, messages: readonly Json[], chunks: readonly Uint8Array[],
+): Promise<void> {
+  const cutting = chunks.map(chunk => chunk.length);
+  return framing.expectFrames(streamOf(messages.map(message)), [cutting], ANY_CHUNKS);
+}
 
 lab(2, 'network', () => {
   section('framing', 'a stream over time', () => {
@@ -34,8 +52,10 @@ lab(2, 'network', () => {
       points: 0.15, module: 'framing', name: 'memory-reused',
     }, async scene => {
       const framing = new FramingScript(scene);
+      const oneAndAHalf = Buffer.concat([first, second.subarray(0, 7)]);
+      await expectUndisturbed(framing, [{term: 1}, {term: 2}], [oneAndAHalf, second.subarray(7)]);
       framing.makeDecoder('decoder');
-      framing.keepBytes('socketBuffer', Buffer.concat([first, second.subarray(0, 7)]));
+      framing.keepBytes('socketBuffer', oneAndAHalf);
       await framing.expectPush('decoder', 'socketBuffer', [{message: {term: 1}}], OWN_MEMORY);
 
       framing.overwrite('socketBuffer');
@@ -47,6 +67,12 @@ lab(2, 'network', () => {
       points: 0.1, module: 'framing', name: 'two-connections',
     }, async scene => {
       const framing = new FramingScript(scene);
+      await expectUndisturbed(framing, [{term: 1}, {term: 1}, LONG_TEXT], [
+        ...cutAt(first, -1), ...cutAt(first, 6), ...cutAt(long, 3),
+      ]);
+      await expectUndisturbed(framing, [{term: 2}, {term: 2}, {term: 2}], [
+        ...cutAt(second, -1), second, second,
+      ]);
       framing.makeDecoder('one');
       framing.makeDecoder('other');
 
@@ -58,6 +84,11 @@ lab(2, 'network', () => {
       await framing.expectPush('one', first.subarray(0, 6), [], OWN_STATE);
       await framing.expectPush('other', second, [{message: {term: 2}}], OWN_STATE);
       await framing.expectPush('one', first.subarray(6), [{message: {term: 1}}], OWN_STATE);
+
+      // The two lengths differ in their third byte.
+      await framing.expectPush('one', long.subarray(0, 3), [], OWN_STATE);
+      await framing.expectPush('other', second, [{message: {term: 2}}], OWN_STATE);
+      await framing.expectPush('one', long.subarray(3), [{message: LONG_TEXT}], OWN_STATE);
     });
 
     scenario('an oversize frame is refused once its length is known, and is not stored', {

@@ -166,7 +166,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'decoders-share-nothing': {
     title: 'The decoders of different connections affect each other',
-    harm: 'data', functions: ['framing.push'], cases: [ONLY_LOST],
+    harm: 'data', functions: ['framing.push'],
   },
   'frames-at-once': {
     title: 'The decoder does not return a frame as soon as it is complete',
@@ -196,7 +196,7 @@ export const LOG_AND_NETWORK_RULES = {
   },
   'frames-own-their-memory': {
     title: 'The decoder misreads a frame when the caller reuses a chunk',
-    harm: 'data', functions: ['framing.push'], cases: [ONLY_LOST],
+    harm: 'data', functions: ['framing.push'],
   },
   'frames-refuse-what-is-no-json': {
     title: 'The encoder does not throw a TypeError for a value that is not JSON',

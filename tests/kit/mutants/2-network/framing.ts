@@ -100,6 +100,34 @@ const unfinished = {body: new Uint8Array(0)};
     caughtBy: ['two-connections'],
     says: /returned \{"term":2\} — decoders of different connections must not share state\./,
   },
+  'decoders-share-their-place': {
+    mistake: 'counts the bytes of the unfinished body in a variable of the module',
+    harms: 'data',
+    edits: [
+      ['  private bodyBytesRead = 0;', `
+  private get bodyBytesRead(): number {
+    return place;
+  }
+
+  private set bodyBytesRead(bytes: number) {
+    place = bytes;
+  }
+`],
+      ['const LENGTH_BYTES = 4;', 'const LENGTH_BYTES = 4;\nlet place = 0;'],
+    ],
+    caughtBy: ['two-connections'],
+    says: /returned no frame — decoders of different connections must not share state\./,
+  },
+  'decoders-share-the-length': {
+    mistake: 'collects the bytes of a length in an array of the module',
+    harms: 'data',
+    edits: [
+      ['length = new Uint8Array(LENGTH_BYTES);', 'length = scratch;'],
+      ['const LENGTH_BYTES = 4;', 'const LENGTH_BYTES = 4;\nconst scratch = new Uint8Array(4);'],
+    ],
+    caughtBy: ['two-connections'],
+    says: /returned not JSON .* — decoders of different connections must not share state\./,
+  },
 
   // skip
   'oversize-joined': {

@@ -37,6 +37,9 @@ export const cases: Cases = {
     },
   },
   slips: {
+    'a decoder refuses every body': {
+      units: ['2'], file: 'framing.ts', edits: [['JSON.parse(text)', 'JSON.parse(`${text},`)']],
+    },
     'a decoder has a limit that is too low': {
       units: ['2'], file: 'framing.ts',
       edits: [['bytes > this.limits', 'bytes > 255 || bytes > this.limits']],
@@ -82,6 +85,16 @@ export const cases: Cases = {
       variant: 'a decoder drops a frame always',
       unit: '2', test: 'two-connections', wasMarkedBy: 'decoders-share-nothing',
       says: /returned no frame/,
+    },
+    {
+      variant: 'a decoder refuses every body',
+      unit: '2', test: 'memory-reused', wasMarkedBy: 'frames-own-their-memory',
+      says: /returned not JSON/,
+    },
+    {
+      variant: 'a decoder refuses every body',
+      unit: '2', test: 'two-connections', wasMarkedBy: 'decoders-share-nothing',
+      says: /returned not JSON/,
     },
   ],
 };
