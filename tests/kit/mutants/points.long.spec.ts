@@ -59,6 +59,14 @@ describe('the points that mutants keep', () => {
       'direct-votes-for-a-second-candidate': '5',
       'direct-looks-keys-up-in-a-plain-object-after-a-restore': '7c',
       'd-keeps-an-input': '7d',
+      // Each of these resembles a harmless variant, so a relaxed rule would free it first.
+      'decoders-share-their-place': '2',
+      'stores-in-the-old-term': '3',
+      'leader-forgets-its-vote': '5',
+      'wins-at-once-with-half': '5',
+      'claims-a-later-term-and-one-less': '5',
+      'd-answers-the-latest-call': '7d',
+      'd-drops-messages-and-answers-early': '7d',
     };
     for (const [id, lab] of Object.entries(labsById)) {
       it(`for ${id} in lab ${lab}`, async () => {
