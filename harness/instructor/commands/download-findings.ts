@@ -19,7 +19,9 @@ import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {labsWorthPoints} from '../journal/run-line';
 import {inTime} from '../journal/telling-runs';
-import {listWorksheetActs, REPLACED_WORKSHEET, worksheetIn} from '../journal/worksheets';
+import {
+  listWorksheetActs, listWorksheets, REPLACED_WORKSHEET, worksheetIn,
+} from '../journal/worksheets';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
@@ -34,6 +36,7 @@ import {
   formerWords, IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
 } from '../reports/matters';
 import type {Setup} from './grade-setup';
+import {nameLabs} from './upload-files';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
 
@@ -105,8 +108,11 @@ export function keepWorksheetFinding<Grades extends ClassGrades>(
 ): Grades {
   // A shard's journal lacks the earlier worksheets.
   const known = place.shard === undefined ? grades : classGradesInFolder(place.outFolder) ?? grades;
+  // The worksheet of labs 1 and 2 says nothing about lab 1 if that has its own.
+  const dated = labs.filter(lab =>
+    listWorksheets(known.acts, lab).some(record => isDeepStrictEqual(record.labs, labs)));
   let latest = grades;
-  for (const act of listCountingWorksheets(known, labs)) {
+  for (const act of listCountingWorksheets(known, dated)) {
     const finding: DownloadFinding = findFinding(known, act) ??
       {kind: 'download', act: act.id, submissionCount: 0, doubts: [], warnings: [], leftBehind: []};
     if (finding.warnings.includes(REPLACED_WORKSHEET) === isIgnored) continue;
@@ -126,7 +132,7 @@ function findIgnoredWorksheets(grades: ClassGrades): readonly Matter[] {
     if (!findFinding(grades, act)?.warnings.includes(REPLACED_WORKSHEET)) return [];
     const {labs} = worksheetIn(act)!;
     const matter = {
-      text: `A worksheet for lab ${labs.join(', ')} repeats an earlier one. ${REPLACED_WORKSHEET}`,
+      text: `A worksheet for ${nameLabs(labs)} repeats an earlier one. ${REPLACED_WORKSHEET}`,
       remedy: 'If the later one is right, give that again',
       headline: '1 worksheet was ignored', labs,
     };

@@ -35,27 +35,23 @@ export interface WorksheetRecord {
   readonly entries: readonly WorksheetEntry[];
 }
 
-/**
- * Lists the records of a lab, the oldest first. A course may grade a lab again with each later one.
- * Those assignments have other dates, so their worksheets count only if the lab's own has none.
- */
+/** Lists the records that count for a lab, the oldest first. */
 export function listWorksheets(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
+  return listWorksheetActs(acts, lab).map(act => worksheetIn(act)!);
+}
+
+/**
+ * Lists the acts of those records. A course may grade a lab again with each later one. Those
+ * assignments have other dates, so their worksheets count only if the lab's own has none.
+ */
+export function listWorksheetActs(acts: readonly ActLine[], lab: number): readonly ActLine[] {
   const gradings = acts.filter(act => act.type === 'grade').filter(({labs}) => labs.includes(lab));
   const highestLab = Math.min(...gradings.map(({labs}) => Math.max(...labs)));
-  const given = listGiven(acts, lab);
-  const own = given.filter(({labs}) => Math.max(...labs) <= highestLab);
-  return own.length > 0 ? own : given;
-}
-
-function listGiven(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
-  return listWorksheetActs(acts, lab).flatMap(act => worksheetIn(act) ?? []);
-}
-
-/** The oldest comes first. */
-export function listWorksheetActs(acts: readonly ActLine[], lab: number): readonly ActLine[] {
-  return acts
+  const given = acts
     .filter(act => worksheetIn(act)?.labs.includes(lab))
     .sort((a, b) => a.at.localeCompare(b.at));
+  const own = given.filter(act => Math.max(...worksheetIn(act)!.labs) <= highestLab);
+  return own.length > 0 ? own : given;
 }
 
 export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefined {
@@ -77,7 +73,9 @@ function withoutNumbers(act: ActLine): ActLine {
   return {...act, worksheet: {...act.worksheet, entries}};
 }
 
-/** Returns false if the newest record of each of its labs says the same already. */
+/** Returns false if the record is already the newest in each lab that it counts for. */
 export function isNewWorksheet(record: WorksheetRecord, acts: readonly ActLine[]): boolean {
-  return record.labs.some(lab => !isDeepStrictEqual(listGiven(acts, lab).at(-1), record));
+  const isSame = (other: WorksheetRecord | undefined): boolean => isDeepStrictEqual(other, record);
+  const lists = record.labs.map(lab => listWorksheets(acts, lab)).filter(list => list.some(isSame));
+  return lists.length === 0 || lists.some(list => !isSame(list.at(-1)));
 }
