@@ -14,9 +14,12 @@ import type {Student} from '../points/grade';
 import {findInClassLists, indexClassList} from './class-lookup';
 import {nameList} from './name-list';
 import {CERTAIN} from './student-index';
-import type {StudentIndex} from './student-index';
+import type {Ranks, StudentIndex} from './student-index';
 import {naming} from './who-is-who';
 import type {WhoIsWho} from './who-is-who';
+
+/** Canvas writes Bob Poe as 'poebob'. */
+const WHOLE_NAME: Ranks = [['name', 'joined name']];
 
 interface Lists {
   readonly classList: readonly Member[];
@@ -50,7 +53,9 @@ function listStaffUploads(
   const linesByName = groupedBy(inGradebooks, ({name}) => name);
   return submissions.filter(submission => {
     const stated = (linesByName.get(submission.name) ?? [submission]).flatMap(studentsOf);
-    const owners = stated.length > 0 ? stated.flatMap(student => findListed(student, index))
+    const isNamed = stated.length > 1 ||
+      stated.flatMap(Object.keys).some(fact => fact !== 'canvasId');
+    const owners = isNamed ? stated.flatMap(student => findListed(student, index))
       : findByName(submission, index);
     return owners.length > 0 && owners.every(owner => owner !== undefined && ofStaff.has(owner));
   });
@@ -58,11 +63,13 @@ function listStaffUploads(
 
 /** A part of a name, such as 'tina', may be a student's as well. */
 function findByName(
-  {name, platformName}: Submission, index: StudentIndex<Student>,
+  {name, platformName, student}: Submission, index: StudentIndex<Student>,
 ): readonly Student[] {
+  const numbered = index.find(student?.canvasId ?? '', [['number']]);
+  if (numbered.length > 0) return numbered;
   const word = platformName?.name ?? stemOf(name);
   const match = findInClassLists([index], word);
-  return match?.isSuggested === false ? match.students : index.find(word, [['name']]);
+  return match?.isSuggested === false ? match.students : index.find(word, WHOLE_NAME);
 }
 
 /** Returns everybody who may be this uploader. Somebody whom the list lacks is undefined. */

@@ -93,6 +93,8 @@ describe('a course on Gradescope', () => {
   const TRIALS = [
     {names: ['s1', 's2']},
     {names: ['s1', 'Bob Poe']},
+    {names: ['s1', 'poebob']},
+    {names: ['s1', 'poebob_4112_9912_lab']},
     {names: ['one', 'two'], option: 'roster', lines: ['file,id', 'one,s1', 'two,s2']},
     {names: ['Ann Roe_1', 'Bob Poe_2'], option: 'moodle', lines: MOODLE},
   ];
