@@ -93,7 +93,8 @@ function readLines(table: Table, what: string): readonly ExportLine[] {
     const student = section ? {...listed, section} : listed;
     const {line} = table.rows[row]!;
     const name = student.id ?? student.email ?? accounts[0] ?? student.name;
-    if (name === undefined || isCanvas && isCanvasOwn(student) || hasTitles(table, row)) return;
+    if (isTitleRow(table, row, what)) return;
+    if (name === undefined || isCanvas && isCanvasOwn(student)) return;
     const key = student.canvasId ?? plainKey(name);
     const known = lines.get(key);
     if (!firstById.has(name)) firstById.set(name, {student, line});
@@ -117,10 +118,22 @@ function readLines(table: Table, what: string): readonly ExportLine[] {
   }));
 }
 
-/** Joined lists may differ in their other columns, such as a gradebook's assignments. */
-function hasTitles(table: Table, row: number): boolean {
+/**
+ * Joined lists may differ in their other columns, such as a gradebook's assignments.
+ *
+ * @throws ListMistake if the columns that name a student have changed places.
+ */
+function isTitleRow(table: Table, row: number, what: string): boolean {
+  const {cells, line} = table.rows[row]!;
   const column = table.header.findIndex(isStudentTitle);
-  return table.cell(row, column).toLowerCase() === table.header[column]!.toLowerCase();
+  if (!isStudentTitle(table.cell(row, column))) return false;
+  const [first, later] = [table.header.map(titleKey), cells.map(titleKey)];
+  if (!later.includes(first[column]!)) return false;
+  const hasMoved = table.header.some((title, at) =>
+    isStudentTitle(title) && later[at] !== first[at] && later.includes(first[at]!));
+  if (!hasMoved) return true;
+  throw new ListMistake(`${what}:${line}: these titles are in another order than the first ones. ` +
+    'Give both lists the same columns');
 }
 
 function notesOnUnknownIds(table: Table, what: string): readonly string[] {

@@ -126,6 +126,13 @@ describe('a platform\'s export as the class list', () => {
     });
   }
 
+  for (const titles of ['name,id,email', 'id,email,name']) {
+    it(`refuses a joined list with its columns in the order ${titles}`, () => {
+      listClass(['id,name,email', 'a,Ann Roe,ann@uni.example', titles]);
+      expect(() => listed('id')).to.throw('students.csv:3: these titles are in another order');
+    });
+  }
+
   it('says so if a column looks like the ids, and has an unknown title', () => {
     listClass(['Name,Campus ID,Phone number', 'Ann Roe,0041001,555']);
     expect(trial.open().classList().notes.join()).to.include('the column "Campus ID" is not used');
