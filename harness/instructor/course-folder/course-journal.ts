@@ -27,6 +27,7 @@ import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
+import {WrongUse} from '../../system/wrong-use';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
 import {findRulesChange, recordedRulesChange} from './rules-change';
@@ -118,13 +119,17 @@ export class CourseJournal {
   /**
    * Records the files if they have changed, and then the act with its list of people.
    *
-   * @throws CannotWrite, FolderInUse
+   * @throws WrongUse, CannotWrite, FolderInUse
    */
   record(act?: ActLine, list?: PeopleLine): void {
     this.whileLocked(() => {
       this.notes.push(...setUpGit(this.course.resultsFolder), ...this.reunite());
       const state = this.read();
       const edits = this.listEdits();
+      // Another command may have recorded the newer files, and these edits would take that back.
+      if (edits.length > 0 && this.course.isOutdated()) {
+        throw new WrongUse('the course\'s files have changed while this command ran: run it again');
+      }
       if (changesClassList(edits, state)) this.gradesAfter(edits);
       if (edits.length > 0 && this.options.acceptsFileTimes !== true) {
         const {resultsFolder, policy} = this.course;

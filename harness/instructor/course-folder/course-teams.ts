@@ -31,7 +31,9 @@ export interface TeamRange {
 }
 
 /** Returns absolute paths, also of files that are missing. */
-export function listTeamFiles({settings, folder}: CourseFolder): readonly string[] {
+export function listTeamFiles(
+  {settings, folder}: Pick<CourseFolder, 'settings' | 'folder'>,
+): readonly string[] {
   return [...new Set(Object.values(settings.teams ?? {}).map(name => path.resolve(folder, name)))];
 }
 

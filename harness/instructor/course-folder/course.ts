@@ -12,13 +12,14 @@ import {journalFile} from '../journal/journal';
 import {readJson} from '../points/json-text';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy} from '../points/policy-file';
+import {stampFile} from '../reports/input-digests';
 import {allLabs} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
 import {readStudentsFile} from './class-list';
 import type {ClassList} from './class-list';
-import {readTeamRanges, withTeams} from './course-teams';
+import {listTeamFiles, readTeamRanges, withTeams} from './course-teams';
 import type {TeamsSetting} from './course-teams';
 import {refreshKitLink} from './kit-link';
 
@@ -63,6 +64,8 @@ export interface CourseFolder extends CoursePaths {
   readonly policy: Policy;
   /** Reads students.csv and the files of teams on the first call. @throws WrongUse */
   classList(): ClassList;
+  /** True if course.json, students.csv or a file of teams has changed since the opening. */
+  isOutdated(): boolean;
 }
 
 /** The option that all `course` commands take, except `new`. */
@@ -102,7 +105,10 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   const policy = policyInFolder(stated,
     {results: [paths.resultsFolder], copyFolder: paths.studentKitFolder});
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
+  const files = [paths.file, paths.studentsFile, ...listTeamFiles({...paths, settings})];
+  const stamps = files.map(stampFile).join();
   return {
+    isOutdated: () => files.map(stampFile).join() !== stamps,
     ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,
     classList: computedOnce(() => withTeams(
       readStudentsFile(paths.studentsFile, journalFile(paths.resultsFolder)),

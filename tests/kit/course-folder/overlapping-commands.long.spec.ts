@@ -2,11 +2,14 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {areReportsBehind} from '../../../harness/instructor/reports/report-stamp';
-import {dueOn, printedBy, TrialCourse} from './trial-course';
+import {dueOn, gradeWithFake, printedBy, TrialCourse} from './trial-course';
+import {refusalOf} from './trial-sheet';
 
 const lock = require('../../../harness/instructor/reports/reports-lock') as
   typeof import('../../../harness/instructor/reports/reports-lock');
@@ -61,6 +64,17 @@ describe('a command that another one overtakes', () => {
       });
     }
   }
+
+  it('takes back no edit that was recorded after it had read the files', async () => {
+    const course = trial.open();
+    trial.write('course/students.csv', `${trial.read('students.csv')}Kim New,4200,s200,,Raft,,,,`);
+    await printedBy(QUICK['an edit of course.json']);
+    const request = {labs: '2', download: trial.at('lab'), anyway: true, fileTimes: true};
+    const slow = printedBy(() => gradeCourse(course, request, setup => gradeWithFake(setup)));
+    expect(await refusalOf(slow)).to.include('changed while this command ran');
+    expect(trial.gradebook()).to.include({s101: '9,,,9', s200: '0,,,0'});
+    expect(statusLines(trial.open()).join()).not.to.include('older than your edits');
+  });
 
   it('leaves out its own change if that was undone meanwhile', async () => {
     overtakeWith(() => undoInCourse(trial.open()));
