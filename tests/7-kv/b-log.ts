@@ -242,7 +242,7 @@ function failure(about: About, {rule, claim, compared, got, shows, said}: {
   const thrown = 'threw' in got ? {stack: object.framesOf(got.threw)} : {};
   return new LabFailure({
     kind: 'contract', rule, isOfRow: true, compared,
-    form: said === TERM_AT_ZERO ? said : patternOf(`${said} ${shownAnswer(got)}`),
+    form: formOf(row, said, got),
     claim: `${claim}.`, ...thrown,
     ...'threw' in got ? {} : blameOf(about, rule, said),
     code: [...code, ...shows],
@@ -261,6 +261,13 @@ function failure(about: About, {rule, claim, compared, got, shows, said}: {
   });
 }
 
+function formOf({then}: LogCase, said: string, answer: Answer): string {
+  if (said === TERM_AT_ZERO) return said;
+  const isBoundary = said === `termAt(${parsed(then).boundary.index})`;
+  if (isBoundary && 'undefined' in answer) return 'termAt(lastIncludedIndex) undefined';
+  return patternOf(`${said} ${shownAnswer(answer)}`);
+}
+
 /** Everything that follows from the drawing. */
 function questionsAbout(drawn: string): readonly Question[] {
   const {boundary, entries} = parsed(drawn);
@@ -271,7 +278,6 @@ function questionsAbout(drawn: string): readonly Question[] {
   return [
     got('lastIncludedIndex', index), got('lastIncludedTerm', term),
     got('lastIndex', last), got('lastTerm', entries.at(-1)?.term ?? term),
-    ...index === 0 ? [] : [termAt(index, term)],
     ...gone.filter(at => at < index).map(at => termAt(at, undefined)),
     ...entries.map((entry, n) => termAt(index + n + 1, entry.term)), termAt(last + 1, undefined),
     ...gone.map(at => asked('entryAt', at, undefined)),
@@ -279,7 +285,8 @@ function questionsAbout(drawn: string): readonly Question[] {
     asked('entryAt', last + 1, undefined),
     ...Array.from({length: entries.length + 1}, (_, n) =>
       asked('entriesFrom', index + n + 1, jsonOf(entries.slice(n)))),
-    // This harmless question comes last, so that it hides no harmful answer.
+    // These questions come last, so that a harmless answer hides no harmful one.
+    ...index === 0 ? [] : [termAt(index, term)],
     termAt(0, 0),
   ];
 }

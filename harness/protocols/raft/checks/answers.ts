@@ -121,13 +121,18 @@ function expectInstalled(
   if (results.lastIncludedIndex <= index && held === lastIncludedTerm) return;
   const ends = held === undefined ? `its log and its snapshot end at index ${log.length}`
     : `it holds ${at(index, held)}`;
-  refuse(`${id} answered lastIncludedIndex ${results.lastIncludedIndex} to a snapshot up to ` +
-    `${at(index, lastIncludedTerm)}, but ${ends} — this answer tells the leader that the ` +
-    'snapshot is installed.', [
+  const answered = `${id} answered lastIncludedIndex ${results.lastIncludedIndex} to a snapshot ` +
+    `up to ${at(index, lastIncludedTerm)}`;
+  // The leader has every committed entry, so it may count this follower up to commitIndex.
+  const isTrue = held === lastIncludedTerm && results.lastIncludedIndex <= state.commitIndex;
+  const claim = isTrue ? `${answered} — results repeat the lastIncludedIndex of the request.`
+    : `${answered}, but ${ends} — this answer tells the leader that the snapshot is installed.`;
+  const formIfFalse = held === undefined ? 'no entry' : 'other entry';
+  refuse(claim, [
     {who: leaderId, what: `sent InstallSnapshot up to ${at(index, lastIncludedTerm)}`},
     fact(id, `answered lastIncludedIndex ${results.lastIncludedIndex}; ${ends}`, atMs),
   ], {
-    rule: 'confirms-an-installed-snapshot', form: held === undefined ? 'no entry' : 'other entry',
+    rule: 'confirms-an-installed-snapshot', form: isTrue ? 'committed index' : formIfFalse,
     source: '§7, Figure 13',
     text: 'The leader uses this index as matchIndex: it sends the entries after it next, and ' +
       'assumes that this server stores everything up to it.',

@@ -99,8 +99,40 @@ export const cases: Cases = {
       units: ['7b'], file: 'compaction.ts',
       edits: [['  return {term, lastIncludedIndex};', '  return undefined;']],
     },
+    'a follower answers with its commitIndex': {
+      units: ['7b'], file: 'compaction.ts',
+      edits: [[
+        '  return {term, lastIncludedIndex};',
+        '  return {term, lastIncludedIndex: state.commitIndex};',
+      ]],
+    },
+    'the log has no term for its snapshot': {
+      units: ['7b'], file: 'log.ts',
+      edits: [['    if (index === this.lastIncludedIndex) return this.lastIncludedTerm;\n', '']],
+    },
+    'a server restarts with an old vote': {
+      units: ['7a'], file: 'persistence.ts',
+      edits: [['= record.votedFor;', '= record.votedFor ?? state.votedFor;']],
+    },
   },
   samples: [
+    {
+      variant: 'a follower answers with its commitIndex', unit: '7b',
+      test: 'an-older-snapshot-that-arrives-behind-a',
+      wasMarkedBy: 'confirms-an-installed-snapshot', says: /results repeat the lastIncludedIndex/,
+    },
+    {
+      variant: 'the log has no term for its snapshot', unit: '7b', test: 'discard-1',
+      wasMarkedBy: 'log-goes-on-behind-a-snapshot', says: /returned undefined for termAt\(2\)/,
+    },
+    {
+      variant: 'the log has no term for its snapshot', unit: '7b', test: 'needs-1',
+      wasMarkedBy: 'names-the-previous-entry', says: /AppendEntries with prev=\d\/0/,
+    },
+    {
+      variant: 'a server restarts with an old vote', unit: '7a', test: 'restored-5', seed: 2,
+      wasMarkedBy: 'state-survives-restarts', says: /votedFor S1 — it must be null/,
+    },
     {
       variant: 'a follower of lab 7 refuses entries', unit: '7a', test: 'restored-8',
       wasMarkedBy: 'state-survives-restarts', says: /^S1 has log \(terms\) empty/,
