@@ -171,7 +171,7 @@ async function handle(
   },
   'b-keeps-only-what-is-longer': {
     mistake: 'Keeps the log only if it is longer than the snapshot.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['    if (state.log.termAt(lastIncludedIndex) === lastIncludedTerm) {',
        '    if (state.log.lastIndex > lastIncludedIndex) {'],
@@ -242,7 +242,7 @@ async function handle(
   },
   'b-keeps-what-it-covers': {
     mistake: 'Leaves the entries that a snapshot covers in the log if it has them already.',
-    harms: 'progress',
+    harms: 'data',
     edits: [['      state.log.discardThrough(lastIncludedIndex);\n', '']],
     caughtBy: ['crash-installing-held'],
     says: /^S3 threw RangeError: Invalid array length/,

@@ -89,7 +89,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-keeps-ten': {
     mistake: 'Keeps the last ten entries that the snapshot covers.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       [`
   state.log.discardThrough(index);
@@ -103,7 +103,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-S1-log-stays': {
     mistake: 'Takes a snapshot and keeps the whole log.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       [`
   state.log.discardThrough(index);

@@ -4,7 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'persistence.ts', {
   'b-reads-entries-without-the-offset': {
     mistake: 'Counts the entries of a record from index 1, although a snapshot comes before them.',
-    harms: 'progress',
+    harms: 'data',
     edits: [['        firstIndex = snapshot.lastIncludedIndex + 1;\n', '']],
     caughtBy: ['replaced-behind'],
     says: /^S3 threw TypeError/,
@@ -89,7 +89,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-commit-index-0': {
     mistake: 'Starts again with commitIndex 0, behind a snapshot.',
-    harms: 'progress',
+    harms: 'data',
     edits: [
       ['        state.commitIndex = state.lastApplied = snapshot.lastIncludedIndex;',
        '        state.lastApplied = snapshot.lastIncludedIndex;'],
