@@ -110,7 +110,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a mover that asks again is told the same', {
-      ...options, points: 0.4, name: 'freeze-again',
+      ...options, points: 0.4, name: 'freeze-again', about: ['same-answer-to-each-mover'],
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.freeze({shard: 0, at: 'G1', number: 2});

@@ -19,6 +19,8 @@ type AnswerTo<Type extends Answered['type']> = Extract<Answered, {readonly type:
 type Do = Extract<Question, {readonly type: 'Do'}>;
 type Ordered = Extract<Question, {readonly type: 'Freeze' | 'Install' | 'Drop'}>;
 
+const OTHER_DATA = 'other data';
+
 interface Broken {
   readonly rule: RuleId;
   readonly kind?: FailureParts['kind'];
@@ -196,7 +198,7 @@ export class GroupRules {
     if (isFirst) {
       Object.assign(shard, {
         holder: null, number, from: group, frozenAtMs: this.ledger.now(), isKept: true,
-        data: JSON.stringify(data), isServedSinceArrival: false,
+        handedOver: [JSON.stringify(data)], isServedSinceArrival: false,
       });
       shard.late.delete(group);
     }
@@ -206,10 +208,11 @@ export class GroupRules {
       this.comesLate(group, shard, asked);
       return;
     }
-    if (data !== null && JSON.stringify(data) === shard.data) return;
+    if (data !== null && this.acceptsData(shard, JSON.stringify(data))) return;
     const facts = isFirst ? [] : this.wayOf(shard, group);
+    const formOfNothing = isFirst ? 'first' : 'again';
     this.refuse({
-      rule: 'same-answer-to-each-mover', form: isFirst ? 'first' : 'again',
+      rule: 'same-answer-to-each-mover', form: data === null ? formOfNothing : OTHER_DATA,
       claim: data === null
         ? `${group} hands over nothing for ${name}, although it has that shard — a mover must ` +
           'get everything that the next group needs'
@@ -223,6 +226,13 @@ export class GroupRules {
       functions: this.behind(shard, group, 'freeze',
         ...isFirst ? [hasArrived ? 'install' : 'startGroup'] : []),
     });
+  }
+
+  /** The data is opaque. If it lacks a value or a session, the next group's answers show that. */
+  private acceptsData(shard: LedgerShard, data: string): boolean {
+    if (shard.handedOver.includes(data)) return true;
+    shard.handedOver = [...shard.handedOver, data];
+    return !this.isChecked('same-answer-to-each-mover', OTHER_DATA);
   }
 
   private refuseLateFreeze(group: BoxId, shard: LedgerShard, number: number): void {

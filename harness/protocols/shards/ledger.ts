@@ -44,8 +44,8 @@ export interface LedgerShard {
   from: BoxId | null;
   /** When it was frozen there. */
   frozenAtMs: number;
-  /** All that was handed on, as text. */
-  data: string;
+  /** The different data that movers got for this move, as texts. */
+  handedOver: readonly string[];
   /** The last request for a configuration that was over, at each group. */
   readonly late: Map<BoxId, LateOrder>;
   /** Whether the group that it has left still has its data. */
@@ -69,8 +69,8 @@ export class Ledger {
   constructor(first: Configuration, readonly now: () => number) {
     this.configurations = {current: first, next: null};
     this.shards = first.shards.map((holder, shard) => ({
-      shard, holder, number: first.number, from: null, frozenAtMs: 0, data: '', isKept: false,
-      late: new Map(), isServedSinceArrival: false,
+      shard, holder, number: first.number, from: null, frozenAtMs: 0, isKept: false,
+      handedOver: [], late: new Map(), isServedSinceArrival: false,
       values: new Map(), sessions: new Map(), repeats: new Map(),
     }));
   }

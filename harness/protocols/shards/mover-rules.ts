@@ -24,6 +24,10 @@ interface Broken {
   readonly functions: readonly string[];
 }
 
+function hasValues({values}: LedgerShard): boolean {
+  return [...values.values()].some(value => value !== null);
+}
+
 export class MoverRules {
   constructor(private readonly ledger: Ledger, private readonly isChecked = EVERY_RULE) {}
 
@@ -74,10 +78,10 @@ export class MoverRules {
   }
 
   private expectWhole(
-    mover: BoxId, {shard, from, data, ...known}: LedgerShard, {number, data: given}: Install,
+    mover: BoxId, {shard, from, handedOver, ...known}: LedgerShard, {number, data}: Install,
   ): void {
     const isFrozen = known.number === number;
-    if (isFrozen && JSON.stringify(given) === data) return;
+    if (isFrozen && handedOver.includes(JSON.stringify(data))) return;
     this.refuse({
       rule: 'hands-on-what-it-got', form: isFrozen ? 'other' : 'not frozen',
       claim: isFrozen
@@ -142,11 +146,12 @@ export class MoverRules {
       });
     }
     const moved = ledger.movedBetween(before.current, current).map(shard => ledger.shards[shard]!);
-    const missing = moved.find(({shard, holder}) => holder !== current.shards[shard]);
+    const stranded = moved.filter(({shard, holder}) => holder !== current.shards[shard]);
+    const missing = stranded.find(hasValues) ?? stranded[0];
     if (missing !== undefined) {
       const {shard, holder, from} = missing;
       this.refuse({
-        rule: 'arrives-before-current',
+        rule: 'arrives-before-current', ...hasValues(missing) && {form: 'with values'},
         claim: `${told} before shard ${shard} has arrived at ${current.shards[shard]!} — the ` +
           'shards must move first',
         facts: [holder === null

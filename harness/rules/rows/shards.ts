@@ -16,6 +16,12 @@ export const SHARD_RULES = {
     harm: 'progress',
     hint: 'Does changeTo await every move before it writes the register? Does moveShard also ' +
       'install a shard that has no keys?',
+    cases: [
+      {
+        form: /^with values$/, harm: 'data',
+        when: 'a shard with values has not arrived, because no later mover would fetch it',
+      },
+    ],
   },
   'asks-now-and-then': {
     title: 'A client asks too often while it waits',
@@ -180,6 +186,10 @@ export const SHARD_RULES = {
     hint: 'Does a second freeze with the same number return the same data as the first? Can a ' +
       'late drop remove a shard that has come back?',
     cases: [
+      {
+        form: /^other data$/, harm: 'nothing',
+        when: 'the group only hands over other data than the first time',
+      },
       {
         form: /^first$/,
         hint: 'Which number has startGroup or install stored for this shard, and does freeze ' +

@@ -44,7 +44,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-tells-before-it-moves': {
     mistake: 'makes the new configuration the current one before its shards have arrived',
-    harms: 'progress',
+    harms: 'data',
     edits: [[MOVES + PUBLISHES, PUBLISHES + MOVES]],
     caughtBy: ['moves', 'any-crash', 'every-schedule'],
     says: /makes configuration 2 the current one before shard 0 has arrived at G2/,

@@ -77,6 +77,27 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     says: /hands over nothing for shard \d, although it has/,
     golden: true,
   },
+  'G-counts-movers': {
+    mistake: 'notes in a frozen shard how often it was handed on',
+    harms: 'nothing',
+    edits: [['  return !one.isServed && number === one.number ? one.data : null;',
+             '  if (one.isServed || number !== one.number || one.data === null) return null;\n' +
+             '  const {times = 0} = one.data as {times?: number};\n' +
+             '  return Object.assign(one.data, {times: times + 1});']],
+    caughtBy: ['freeze-again'],
+    says: /hands over different data for shard 0 than the first time/,
+  },
+  'G-gives-its-sessions-away': {
+    mistake: 'keeps no sessions after it has handed a shard on, so the next mover gets none',
+    harms: 'data',
+    edits: [['  return !one.isServed && number === one.number ? one.data : null;',
+             '  if (one.isServed || number !== one.number || one.data === null) return null;\n' +
+             '  const {data} = one;\n' +
+             '  one.data = {values: data.values, sessions: {}};\n' +
+             '  return data;']],
+    caughtBy: ['freeze-again'],
+    says: /hands over different data for shard 0 than the first time/,
+  },
   'G-gives-its-values-away': {
     mistake: 'keeps no values after it has handed a shard on, so the next mover gets none',
     harms: 'data',
