@@ -11,6 +11,7 @@ import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-clus
 import type {Command, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
+import type {FailureParts} from '../../harness/world/lab-failure';
 import type {Traffic} from './cost';
 
 const NEXT_INDEX: Because = {
@@ -38,20 +39,33 @@ interface Indexes {
   readonly found: number;
 }
 
-/** A command took the place right behind another one, in the same leader's log. */
-export function expectNext(
-  cluster: TimedCluster, {before, found}: Indexes, command: Command,
-): void {
-  if (found === before + 1) return;
-  const isHarmless = found > before && !hasCommandBetween(cluster, {before, found});
-  throw new LabFailure({
+/** A command took the place right behind another one. Empty entries in between harm no data. */
+export function expectNextIn(cluster: TimedCluster, indexes: Indexes, command: Command): void {
+  const {before, found} = indexes;
+  if (found > before + 1 && !hasCommandBetween(cluster, indexes)) {
+    const facts = cluster.whatAllDid();
+    throw new LabFailure({...describeGap(indexes, command), ...EMPTY_ENTRIES, facts});
+  }
+  expectNext(before, found, command);
+}
+
+/**
+ * A command took the place right behind another one, in the same leader's log.
+ *
+ * @public
+ */
+export function expectNext(before: number, found: number, command: Command): void {
+  if (found !== before + 1) throw new LabFailure(describeGap({before, found}, command));
+}
+
+function describeGap({before, found}: Indexes, command: Command): FailureParts {
+  return {
     kind: 'contract', rule: 'commands-follow-each-other',
     compared: {actual: found, expected: before + 1},
     claim: `The command ${JSON.stringify(command).slice(0, 20)} took index ${found} — the last ` +
       `one took index ${before}, and nothing else was submitted.`,
     why: NEXT_INDEX, functions: ['reads.leadershipBegan', 'timing.entriesAppended'],
-    ...isHarmless && {...EMPTY_ENTRIES, facts: cluster.whatAllDid()},
-  });
+  };
 }
 
 function hasCommandBetween(cluster: TimedCluster, {before, found}: Indexes): boolean {
@@ -117,7 +131,7 @@ export async function agreeTogether(
     for (const command of commands) taken.push(...await offerTo(cluster, [leader], command));
     if (taken.length < count || taken.some(one => one.term !== term)) continue;
     for (const [n, one] of taken.entries()) {
-      expectNext(cluster, {before: index + n, found: one.index}, commands[n]!);
+      expectNextIn(cluster, {before: index + n, found: one.index}, commands[n]!);
     }
     if (await areAllApplied(cluster, {commands, first: index + 1, term})) return;
   }

@@ -5,7 +5,7 @@
  * Promises: lab 12 runs these too, so they look at no message and no log.
  */
 import {section, sharedScenarios} from '../../harness/scenario';
-import {agreeTogether, expectNext, expectNotApplied, offerTo} from './agreement';
+import {agreeTogether, expectNextIn, expectNotApplied, offerTo} from './agreement';
 import {Traffic} from './cost';
 import {electionPause, shortPause} from './pauses';
 
@@ -20,7 +20,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       for (const command of [200, 300]) {
         expectNotApplied(cluster, command);
         const index = await cluster.one(command, {servers: 3, retry: false});
-        expectNext(cluster, {before: last, found: index}, command);
+        expectNextIn(cluster, {before: last, found: index}, command);
         last = index;
       }
     });
@@ -34,7 +34,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       for (let n = 0; n < 10; n++) {
         const command = `${n}`.repeat(BYTES);
         const index = await cluster.one(command, {servers: 3, retry: false});
-        expectNext(cluster, {before: last, found: index}, command);
+        expectNextIn(cluster, {before: last, found: index}, command);
         last = index;
       }
 
@@ -57,7 +57,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       const second = await cluster.checkOneLeader();
       cluster.isolate(...cluster.others(second));
       const {index} = await cluster.submit(second, 104);
-      expectNext(cluster, {before: last, found: index}, 104);
+      expectNextIn(cluster, {before: last, found: index}, 104);
       await electionPause(cluster);
       await electionPause(cluster);
       expectNotApplied(cluster, 104);
@@ -105,7 +105,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       const leader = await cluster.checkOneLeader();
       cluster.isolate(...cluster.others(leader).slice(0, 3));
       const {index} = await cluster.submit(leader, 20);
-      expectNext(cluster, {before: agreed, found: index}, 20);
+      expectNextIn(cluster, {before: agreed, found: index}, 20);
       await electionPause(cluster);
       await electionPause(cluster);
       expectNotApplied(cluster, 20);
