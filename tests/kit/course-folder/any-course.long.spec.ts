@@ -22,7 +22,7 @@ import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdr
 import {checksumOf} from '../../../harness/submission/checksum';
 import {Exports} from './agreeing-exports';
 import {isNoGradebook, onFullDisk} from './full-disk';
-import {randomRuns, SEED} from './random-runs';
+import {randomRuns, redrawTerm, SEED} from './random-runs';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
 import {
@@ -59,13 +59,15 @@ class Term {
     const version = (this.downloads.get(lab) ?? 0) + 1;
     this.downloads.set(lab, version);
     const download = `lab-${lab}-${version}`;
-    for (const {name, points, day} of submitted) {
+    const uploads = submitted.map(work => {
+      const {name, points, day} = work;
       const own = name.startsWith('team') || shared !== undefined ? '' : download;
-      this.trial.handIn(`${download}/${name}`, points,
-        {day, version: `${shared ?? version} ${own}`});
+      const text = `${shared ?? version} ${own}`;
+      this.trial.handIn(`${download}/${name}`, points, {day, version: text});
       this.trial.write(`${download}/${name}/release-${this.release}.md`, '');
-    }
-    return {type: 'grade', lab, download, submitted};
+      return {...work, files: `${points} ${text}`};
+    });
+    return {type: 'grade', lab, download, submitted: uploads};
   }
 
   newSharedVersion(): string {
@@ -311,9 +313,10 @@ const CORRECTIONS = [
 
   command('withdraw', upTo(99), async (term, drawn) => {
     const all = countingHandIns(term);
-    const {who, lab: number, download, name, members, points, lost} = all[drawn % all.length]!;
+    const {who, lab: number, ...handIn} = all[drawn % all.length]!;
+    const {download, name} = handIn;
     const {digest} = await take({name, path: term.trial.at(`${download}/${name}`)});
-    term.addStep({type: 'withdraw', lab: number, download, members, points: points + lost});
+    term.addStep({type: 'withdraw', lab: number, handIn});
     term.check(await printedBy(() => withdrawHandIn(term.trial.open(),
       {student: idOf(who), lab: String(number), checksum: checksumOf(digest)})));
   }, term => countingHandIns(term).length > 0),
@@ -376,25 +379,42 @@ const CORRECTIONS = [
   }, (term, drawn) => isInClass(term, drawn) && term.model.students.length > 2),
 ];
 
+const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
+
+/** Returns the names of the commands that were possible. */
+async function runTerm(drawn: Iterable<TermCommand>, number: number): Promise<readonly string[]> {
+  const term = new Term();
+  term.trial.reports = number % WHOLE_EVERY === 0 ? ALL_REPORTS : ['csv'];
+  try {
+    await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
+    return term.commandsRun;
+  } finally {
+    term.trial.remove();
+  }
+}
+
+/** @param kinds fails the test if a change of the commands has made this another term. */
+async function rerunTerm(number: number, kinds: readonly string[]): Promise<void> {
+  const drawn = redrawTerm(commands, number, {unbiased: false});
+  expect(await runTerm(drawn, number)).to.include.members(kinds);
+}
+
 describe('any term of a course', () => {
+  beforeEach(() => void tickOnEachLook());
   afterEach(() => sinon.restore());
 
   it('has the grades of the model after each command, and prints each that moved', async () => {
-    tickOnEachLook();
     let count = 0;
-    const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
     const kindsRun = new Set<string>();
     await fc.assert(fc.asyncProperty(commands, async drawn => {
-      const term = new Term();
-      count++;
-      term.trial.reports = count % WHOLE_EVERY === 1 ? ALL_REPORTS : ['csv'];
-      try {
-        await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
-        for (const name of term.commandsRun) kindsRun.add(name);
-      } finally {
-        term.trial.remove();
-      }
+      for (const name of await runTerm(drawn, count++)) kindsRun.add(name);
     }), {...randomRuns({usual: 8, full: 500}), seed: SEED, unbiased: false});
     expect([...kindsRun]).to.have.length(GRADINGS.length + CORRECTIONS.length);
   });
+
+  it('need not print the end of the zeros of a lab that keeps only an adjustment', () =>
+    rerunTerm(40, ['undo']));
+
+  it('withdraws the submission, and not the student, if the roster was wrong', () =>
+    rerunTerm(123, ['wrong roster', 'withdraw', 'an earlier download again']));
 });

@@ -19,8 +19,10 @@ export const SEED = Number(process.env['TERM_SEED'] ?? USUAL_SEED);
  *
  * @param number is what fast-check printed as `path`. It holds while the arbitrary is the same.
  */
-export function redrawTerm<Term>(arbitrary: Arbitrary<Term>, number: number): Term {
-  return sample(arbitrary, {seed: USUAL_SEED, numRuns: number + 1, unbiased: true})[number]!;
+export function redrawTerm<Term>(
+  arbitrary: Arbitrary<Term>, number: number, {unbiased = true} = {},
+): Term {
+  return sample(arbitrary, {seed: USUAL_SEED, numRuns: number + 1, unbiased})[number]!;
 }
 
 export function randomRuns(counts: {usual: number; full: number}): Settings {

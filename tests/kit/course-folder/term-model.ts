@@ -12,7 +12,12 @@ export interface Submitted {
   readonly day: number;
 }
 
-interface HandedIn extends Submitted {
+interface Upload extends Submitted {
+  /** Uploads with the same files have the same text here. */
+  readonly files: string;
+}
+
+interface HandedIn extends Upload {
   readonly download: string;
   readonly lost: number;
 }
@@ -21,23 +26,31 @@ export type ModelAct =
   /** Gradings with the same `download` are about the same files. */
   | {
     readonly type: 'grade'; readonly lab: number; readonly download: string;
-    readonly submitted: readonly Submitted[];
+    readonly submitted: readonly Upload[];
     /** The points that corrected tests cost everybody in this grading. */
     readonly lost?: number;
   }
   /** All earlier downloads of the lab are graded by today's tests. */
   | {readonly type: 'regrade'; readonly lab: number; readonly lost: number}
-  /** In one download, the same points mean the same files. */
-  | {
-    readonly type: 'withdraw'; readonly lab: number; readonly download: string;
-    readonly points: number; readonly members: readonly number[];
-  }
+  /** `handIn` has the members of the roster that counted at that time. */
+  | {readonly type: 'withdraw'; readonly lab: number; readonly handIn: HandedIn}
   /** `course adjust` adds its points, and a save on a page states all of them. */
   | {
     readonly type: 'adjust' | 'save'; readonly lab: number; readonly who: number;
     readonly points: number;
   }
   | {readonly type: 'extend'; readonly lab: number; readonly who: number; readonly days: number};
+
+/**
+ * A withdrawal names files and students. If a corrected roster leaves these students without such
+ * files, it also reaches whoever owns the submission now.
+ */
+function listReached(withdrawn: HandedIn, submitted: readonly Upload[]): readonly number[] {
+  const isStillTheirs = submitted.some(({files, members}) =>
+    files === withdrawn.files && members.join() === withdrawn.members.join());
+  if (isStillTheirs) return withdrawn.members;
+  return [...withdrawn.members, ...submitted.find(({name}) => name === withdrawn.name)!.members];
+}
 
 export class TermModel {
   students = [0, 1, 2, 3, 4];
@@ -100,15 +113,16 @@ export class TermModel {
   }
 
   handedIn(who: number, lab: number): readonly HandedIn[] {
-    const downloads = new Map<string, {submitted: readonly Submitted[]; lost: number}>();
+    const downloads = new Map<string, {submitted: readonly Upload[]; lost: number}>();
     for (const act of this.acts(lab)) {
       if (act.type === 'grade') downloads.set(act.download, {lost: 0, ...act});
       if (act.type === 'regrade') for (const known of downloads.values()) known.lost = act.lost;
     }
+    const withdrawn = this.acts(lab).flatMap(act => (act.type === 'withdraw' ? act.handIn : []));
     return [...downloads].flatMap(([download, {submitted, lost}]) => submitted
       .filter(({members}) => members.includes(who))
-      .filter(({points}) => !this.acts(lab).some(act => act.type === 'withdraw' &&
-        act.download === download && act.points === points && act.members.includes(who)))
+      .filter(({files}) => !withdrawn.some(gone => gone.download === download &&
+        gone.files === files && listReached(gone, submitted).includes(who)))
       .map(work => ({...work, download, lost, points: work.points - lost})));
   }
 
