@@ -246,7 +246,8 @@ const GRADINGS = [
   command('latecomer', personal, async (term, {lab: number, who, amount, work: own}) => {
     const name = amount % 2 === 0 ? idOf(who) : emailOf(who);
     const grading = term.download(number, [{...own, name, members: [who]}]);
-    term.expectGraded(grading);
+    term.expectGraded({...grading, lacksRoster: true});
+    term.gradings.set(term.model.steps.at(-1)!, grading);
     term.check(await term.trial.grade(number, `${grading.download}/${name}`), grading);
     const {grades} = currentGrades(term.trial.open());
     const {labs, release} = grades.find(({student}) => student?.id === idOf(who))!;
@@ -417,4 +418,9 @@ describe('any term of a course', () => {
 
   it('withdraws the submission, and not the student, if the roster was wrong', () =>
     rerunTerm(123, ['wrong roster', 'withdraw', 'an earlier download again']));
+
+  for (const number of [252, 393, 464]) {
+    it(`gives a latecomer's folder to those whom a roster named for it, in term ${number}`, () =>
+      rerunTerm(number, ['latecomer']));
+  }
 });

@@ -29,6 +29,7 @@ export type ModelAct =
     readonly submitted: readonly Upload[];
     /** The points that corrected tests cost everybody in this grading. */
     readonly lost?: number;
+    readonly lacksRoster?: boolean;
   }
   /** All earlier downloads of the lab are graded by today's tests. */
   | {readonly type: 'regrade'; readonly lab: number; readonly lost: number}
@@ -115,7 +116,11 @@ export class TermModel {
   handedIn(who: number, lab: number): readonly HandedIn[] {
     const downloads = new Map<string, {submitted: readonly Upload[]; lost: number}>();
     for (const act of this.acts(lab)) {
-      if (act.type === 'grade') downloads.set(act.download, {lost: 0, ...act});
+      if (act.type === 'grade') {
+        const submitted = act.submitted.map(work =>
+          (act.lacksRoster === true ? this.withRememberedMembers(work, lab) : work));
+        downloads.set(act.download, {submitted, lost: act.lost ?? 0});
+      }
       if (act.type === 'regrade') for (const known of downloads.values()) known.lost = act.lost;
     }
     const withdrawn = this.acts(lab).flatMap(act => (act.type === 'withdraw' ? act.handIn : []));
@@ -124,6 +129,14 @@ export class TermModel {
       .filter(({files}) => !withdrawn.some(gone => gone.download === download &&
         gone.files === files && listReached(gone, submitted).includes(who)))
       .map(work => ({...work, download, lost, points: work.points - lost})));
+  }
+
+  /** The lab's last roster that has this name says whose it is, even if the name is an id. */
+  private withRememberedMembers(work: Upload, lab: number): Upload {
+    const listed = this.acts(lab)
+      .flatMap(act => (act.type === 'grade' && act.lacksRoster !== true ? act.submitted : []))
+      .findLast(({name}) => name === work.name);
+    return {...work, members: listed?.members ?? work.members};
   }
 
   private dueDay(who: number, lab: number): number {
