@@ -1,6 +1,5 @@
 /**
- * Runs the command lines in the blocks of today's and the last release's manual, with the files that
- * they name.
+ * Runs the command lines in the blocks of both manuals, with the files that they name.
  *
  * Read next: reader-files.ts.
  */
