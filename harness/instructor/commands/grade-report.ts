@@ -35,7 +35,6 @@ import {findUploadFiles} from './upload-files';
 import {OPEN_SEEDS} from './grade-options';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
-import {howToRunPrograms} from '../grader/sandbox-tier';
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 
 /** Lines of a list, and tests on one of them. */
@@ -212,7 +211,7 @@ export function notesOnPrograms({grades}: ClassGrades): readonly string[] {
   if (waiting.length === 0) return [];
   return [
     'These submissions for lab 12 are not in TypeScript, and were not graded. Grade their ' +
-      `download again, and ${howToRunPrograms()}:`,
+      `download again, and ${loadSandboxTier().howToRunPrograms()}:`,
     ...waiting.map(({submission}) => `  ${submission}`),
   ];
 }
@@ -223,4 +222,9 @@ function labsIn({labs}: ClassGrades): readonly Lab[] {
     const found = labs.find(one => one.lab === lab.number);
     return found === undefined ? [] : [{...lab, points: found.pointsMost}];
   });
+}
+
+/** That file loads the whole sandbox, which a merge does not need. */
+function loadSandboxTier(): typeof import('../grader/sandbox-tier') {
+  return require('../grader/sandbox-tier') as typeof import('../grader/sandbox-tier');
 }

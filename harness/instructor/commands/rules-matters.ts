@@ -5,7 +5,7 @@
  * moved, or else every rule that changed. Results without a course print the same text.
  * Read next: course-folder/rules-change.ts; journal/former-rules.ts.
  */
-import {kitBuild, withoutBuild} from '../../parts/build';
+import {kitVersion, withoutBuild} from '../../parts/build';
 import {countOf} from '../../report/markup';
 import {recordedRulesChange} from '../course-folder/rules-change';
 import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
@@ -65,7 +65,7 @@ export function notesOnRules(folder: string, grades: ClassGrades | undefined): r
   const from = policyThatStands(grades.journal?.runs ?? [])?.formerRules;
   // A run of this kit that was stopped has also left reports that differ from the journal.
   const mayHaveMoved = hasGradingBeforeSchema8(grades.people.owners.keys()) &&
-    withoutBuild(grades.run.kit) !== withoutBuild(kitBuild());
+    withoutBuild(grades.run.kit) !== kitVersion();
   if (from === undefined && !mayHaveMoved) return [];
   const moves = findMovedTotals(folder, grades);
   if (from === undefined && moves === undefined) return [];
