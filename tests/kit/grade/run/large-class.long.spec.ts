@@ -84,6 +84,8 @@ describe('a large class', () => {
   describe('with a journal beyond 2 GiB', () => {
     const [step, count] = [4 * 1024 * 1024, 520];
     const lines = [madeRun(['kim']), foundLine('kim', [foundLab(1)])];
+    // The run has no version of the rules, and the reader notes that.
+    const linesAsRead = [{...lines[0], formerRules: 1}, lines[1]];
     const [first = '', last = ''] = lines.map(line => `${JSON.stringify(line)}\n`);
 
     before(() => {
@@ -103,14 +105,14 @@ describe('a large class', () => {
       })).to.throw('enough');
       const bytes = Buffer.byteLength(last) - 1;
       seen.push(lineAt({file: at('beyond.jsonl'), start: count * step, bytes}));
-      expect(seen).to.deep.equal(lines);
+      expect(seen).to.deep.equal(linesAsRead);
     });
 
     it('is read to its end', () => {
       const places: Place[] = [];
       const {damaged} = readLines(at('beyond.jsonl'), (_line, place) => places.push(place));
       expect(damaged).to.have.length(count);
-      expect(places.map(lineAt)).to.deep.equal(lines);
+      expect(places.map(lineAt)).to.deep.equal(linesAsRead);
     });
   });
 });
