@@ -32,6 +32,7 @@ describe('a submission with an endless loop in lab 4, graded lab by lab', () => 
       .slice(0, lab.number === 4 ? LOOPING : 1).map(({name}) => name));
     grade = await gradeSubmission({name: 'kim', path: folder}, {
       labs: LABS, policy: DEFAULT_POLICY, workFolder, slot: 0, sandbox: {require: false}, only,
+      order: 'lab by lab',
       onGrade: one => sofar.push(one),
     }).finally(() => removeFolder(workFolder));
   });
