@@ -125,6 +125,8 @@ export async function gradeSample(folder: string, graded: GradedSample, {by, sta
   const ran = await startKit([
     FLOTILLA, 'grade-one', submission, '--lab', lab, '--format', 'json', '--out', file,
     ...points === undefined ? [] : ['--policy', policy],
+    // Wine 8 starts no Deno, and the kit's copy there has other samples than this one.
+    '--allow-unconfined',
   ]);
   if (ran.code !== 0) return ran;
   return {...JSON.parse(fs.readFileSync(file, 'utf8')) as Grade, by};
