@@ -6,7 +6,7 @@ import {directedWorld} from '../../12-own-raft/directed-world';
 hiddenLab('12c', 'own-persistence', () => {
   section('Figure 2', 'other disks', () => {
     scenario('many reigns and aimed crashes, on a disk that writes early', {
-      points: 3, servers: 3, name: 'crashes-long', seeds: seedsUpTo(3), needsDisk: true,
+      points: 10, servers: 3, name: 'crashes-long', seeds: seedsUpTo(3), needsDisk: true,
       unsynced: 'all survive',
     }, scene => directedWorld(scene, {reigns: 30, hasCrashes: true}));
   });

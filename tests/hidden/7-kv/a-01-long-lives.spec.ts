@@ -24,7 +24,7 @@ async function work({cluster}: Scene, {from, count}: {from: number; count: numbe
 hiddenLab('7a', 'persistence', () => {
   section('Figure 2', 'long lives', () => {
     scenario('five hundred commands are all there after a restart', {
-      points: 1, servers: 3, name: 'five-hundred', mustReach: ['restart'],
+      points: 1.75, servers: 3, name: 'five-hundred', mustReach: ['restart'],
     }, async scene => {
       const {cluster} = scene;
       await work(scene, {from: 0, count: 500});
@@ -35,7 +35,7 @@ hiddenLab('7a', 'persistence', () => {
     });
 
     scenario('a vote is kept in the fortieth election, as in the first', {
-      points: 1, servers: 3, name: 'forty-elections', mustReach: ['restart', 'split vote'],
+      points: 1.75, servers: 3, name: 'forty-elections', mustReach: ['restart', 'split vote'],
     }, async ({cluster}) => {
       for (let election = 0; election < 40; election++) {
         cluster.hold({});
@@ -55,7 +55,7 @@ hiddenLab('7a', 'persistence', () => {
 
   section('Figure 3', 'other worlds', () => {
     scenario('five servers of two authors keep their promises, and end with one log', {
-      ...CRUEL, points: 1, servers: 5, seeds: seedsUpTo(4), name: 'two-authors-restart',
+      ...CRUEL, points: 1.75, servers: 5, seeds: seedsUpTo(4), name: 'two-authors-restart',
       reference: ['S1', 'S4'],
     }, async scene => {
       await cruelPhase(scene, {rounds: 40});
@@ -63,7 +63,7 @@ hiddenLab('7a', 'persistence', () => {
     });
 
     scenario('four servers keep their promises in a long run with many faults', {
-      ...CRUEL, points: 1, servers: 4, seeds: seedsUpTo(4), name: 'random-four-restarts',
+      ...CRUEL, points: 1.75, servers: 4, seeds: seedsUpTo(4), name: 'random-four-restarts',
     }, async scene => {
       await cruelPhase(scene, {rounds: 90});
       await calmPhase(scene);

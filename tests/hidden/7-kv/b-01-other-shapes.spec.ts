@@ -48,7 +48,7 @@ hiddenLab('7b', 'snapshots', () => {
     }
 
     scenario('five servers of two authors survive everything with many snapshots', {
-      ...CRUEL, points: 1, servers: 5, snapshotEvery: 4, name: 'two-authors-snapshots',
+      ...CRUEL, points: 2, servers: 5, snapshotEvery: 4, name: 'two-authors-snapshots',
       seeds: seedsUpTo(4), reference: ['S2', 'S3'],
     }, async scene => {
       await cruelPhase(scene, {rounds: 30});

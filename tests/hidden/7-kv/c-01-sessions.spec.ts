@@ -19,7 +19,7 @@ const ALONE = {servers: 1, clients: 0} as const;
 hiddenLab('7c', 'service', () => {
   section('§8', 'many sessions', () => {
     scenario('a session is kept beside three hundred others, and in snapshots', {
-      ...ALONE, points: 1, name: 'three-hundred-sessions', snapshotBytes: 4_000,
+      ...ALONE, points: 0.6, name: 'three-hundred-sessions', snapshotBytes: 4_000,
       mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
       const {cluster} = scene;
@@ -40,7 +40,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('a copy of a very old request changes nothing', {
-      ...ALONE, points: 1, name: 'very-late-copies',
+      ...ALONE, points: 0.6, name: 'very-late-copies',
     }, async scene => {
       const ann = new PlayedClient(scene);
       await scene.cluster.checkOneLeader();
@@ -56,7 +56,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('clients whose names are almost the same are not the same client', {
-      ...ALONE, points: 1, name: 'alike',
+      ...ALONE, points: 0.6, name: 'alike',
     }, async scene => {
       const stem = 'C1-2f9d1c6e-58a4-4b1e-9c1f-7b8f0a3d6e5';
       const names = [stem, `${stem}1`, `${stem}2`, `${stem}1 `, stem.toLowerCase(), 'c1', 'C1'];
@@ -69,7 +69,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('values may be long, and keys alike', {
-      ...ALONE, points: 1, name: 'long-values', snapshotBytes: 30_000,
+      ...ALONE, points: 0.6, name: 'long-values', snapshotBytes: 30_000,
       mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
       const {cluster} = scene;
@@ -91,7 +91,7 @@ hiddenLab('7c', 'service', () => {
 
   section('§5.3', 'large and small', () => {
     scenario('a server that was away has small values and large ones, each in its place', {
-      servers: 3, clients: 0, points: 1, name: 'large-and-small',
+      servers: 3, clients: 0, points: 0.6, name: 'large-and-small',
     }, async scene => {
       const {cluster} = scene;
       const ann = new PlayedClient(scene);
@@ -115,7 +115,7 @@ hiddenLab('7c', 'service', () => {
   section('§8', 'lost and asked again', () => {
     // S1 takes the request, is cut off, and its entry is overwritten. Then S1 leads once more.
     scenario('a request that a leader lost is done when the client asks again', {
-      servers: 3, clients: 0, points: 2, name: 'taken-and-lost',
+      servers: 3, clients: 0, points: 1.3, name: 'taken-and-lost',
       mustReach: ['entry overwritten', 're-election'],
     }, async scene => {
       const {cluster} = scene;
@@ -141,7 +141,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('a request that got no majority is done when the same leader is asked again', {
-      servers: 5, clients: 0, points: 1, name: 'taken-and-waiting',
+      servers: 5, clients: 0, points: 0.6, name: 'taken-and-waiting',
     }, async scene => {
       const {cluster} = scene;
       const ann = new PlayedClient(scene);

@@ -24,7 +24,7 @@ const CRUEL = {
 hiddenLab('7c', 'service', () => {
   section('§8', 'two authors', () => {
     scenario('your servers answer another author\'s clients as one, whatever fails', {
-      ...CRUEL, points: 1, servers: 3, clients: 4, snapshotBytes: 1_500, seeds: seedsUpTo(4),
+      ...CRUEL, points: 0.6, servers: 3, clients: 4, snapshotBytes: 1_500, seeds: seedsUpTo(4),
       name: 'random-other-clients', reference: 'clients',
     }, async scene => {
       await cruelPhase(scene, {rounds: 26});
@@ -32,7 +32,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('your clients work with another author\'s servers, whatever fails', {
-      ...CRUEL, points: 1, servers: 5, clients: 3, snapshotBytes: 1_500, seeds: seedsUpTo(4),
+      ...CRUEL, points: 0.6, servers: 5, clients: 3, snapshotBytes: 1_500, seeds: seedsUpTo(4),
       name: 'random-other-servers', reference: 'servers',
     }, async scene => {
       await cruelPhase(scene, {rounds: 26});
@@ -40,7 +40,7 @@ hiddenLab('7c', 'service', () => {
     });
 
     scenario('servers of two authors are one service, for clients of two authors', {
-      ...CRUEL, points: 2, servers: 5, clients: 4, seeds: seedsUpTo(4),
+      ...CRUEL, points: 1.3, servers: 5, clients: 4, seeds: seedsUpTo(4),
       name: 'random-two-authors', reference: ['S1', 'S3', 'C1', 'C2'],
     }, async scene => {
       await cruelPhase(scene, {rounds: 26});
@@ -49,7 +49,7 @@ hiddenLab('7c', 'service', () => {
 
     scenario('servers of two authors go on after crashes of all of them', {
       servers: 3, clients: 5, ...BRISK, conditions: UNRELIABLE, faults: ['loss', 'delay'],
-      points: 1, name: 'two-authors-crash', reference: ['S2', 'C1'],
+      points: 0.6, name: 'two-authors-crash', reference: ['S2', 'C1'],
     }, scene => work(scene, {partitions: true, crashes: true, sharedKeys: true, iterations: 3}));
   });
 });

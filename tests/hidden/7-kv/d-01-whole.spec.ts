@@ -8,7 +8,7 @@ import {WholeCluster} from '../../7-kv/d-whole';
 hiddenLab('7d', 'runtime', () => {
   section('§8', 'the whole server', () => {
     scenario('three whole servers that crash at once have every acknowledged write', {
-      points: 1, service: 'kv', name: 'all-crash',
+      points: 1.5, service: 'kv', name: 'all-crash',
     }, async scene => {
       const cluster = new WholeCluster(scene);
       for (let round = 0; round < 4; round++) {
@@ -28,7 +28,7 @@ hiddenLab('7d', 'runtime', () => {
     });
 
     scenario('whole servers that crash in turn, leader or not, go on', {
-      points: 1, service: 'kv', name: 'crash-in-turn',
+      points: 1.5, service: 'kv', name: 'crash-in-turn',
     }, async scene => {
       const cluster = new WholeCluster(scene);
       for (const [round, server] of ['S1', 'S2', 'S3', 'S2', 'S1', 'S3'].entries()) {

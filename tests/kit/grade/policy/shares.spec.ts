@@ -1,10 +1,17 @@
 /** How a lab's points are shared among its tests: they always add up. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../../../../harness/host/register.js';
 import {roundPoints} from '../../../../harness/instructor/points/grade';
 import type {LabGrade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {allLabs, findLab} from '../../../../harness/scenario/labs';
+import {allLabs, findLab, folderOf} from '../../../../harness/scenario/labs';
 import {passedWithout} from '../engine/passed-lab';
+import {shippedLabs} from '../../shipped-labs';
+
+/** A row of a table of parts, such as "| [7a · Persistence](a-persistence.md) | … | 7 |". */
+const PART_ROW = /^\| \[\d+([a-z])\b.*\| ([\d.]+) \|\r?$/gm;
 
 function sumOf({scenarios}: LabGrade, isCounted: (name: string, isHidden: boolean) => boolean) {
   return roundPoints(scenarios.filter(one => isCounted(one.name, one.isHidden))
@@ -22,6 +29,26 @@ describe('the tests of a lab', () => {
         expect(sumOf(grade, () => true)).to.equal(lab.points);
         expect(sumOf(grade, (_, isHidden) => isHidden))
           .to.equal(roundPoints(hasHidden ? lab.points * hiddenShare : 0));
+      }
+    });
+  }
+
+  for (const lab of shippedLabs().filter(({parts}) => parts !== undefined)) {
+    it(`are worth in each part what the lab announces: ${lab.name}`, () => {
+      const announced = Object.fromEntries(lab.parts!.map(({letter, points}) => [letter, points]));
+      for (const hiddenShare of [0, 0.2, 1]) {
+        const labs = {[lab.number]: {points: lab.points}};
+        const {scenarios} = passedWithout(lab, {...DEFAULT_POLICY, hiddenShare, labs});
+        const graded = Object.fromEntries(lab.parts!.map(({letter}) => {
+          const ofPart = scenarios.filter(({part}) => part === letter);
+          return [letter, roundPoints(ofPart.reduce((sum, {points}) => sum + points, 0))];
+        }));
+        expect(graded, `with hiddenShare ${hiddenShare}`).to.deep.equal(announced);
+      }
+
+      const page = fs.readFileSync(path.join(root, 'labs', folderOf(lab), 'README.md'), 'utf8');
+      for (const [, letter = '', points] of page.matchAll(PART_ROW)) {
+        expect(Number(points), `part ${letter} on the lab's page`).to.equal(announced[letter]);
       }
     });
   }
