@@ -16,13 +16,13 @@ import {MEMORY_FILE} from './report-files';
 export class ReportMemory implements GivenMarks {
   private readonly marks: Set<string>;
   private readonly file: string;
-  private readonly savedCount: number;
+  private readonly saved: string;
   private forgotten: ForgottenFilter | undefined;
 
   constructor(private readonly own: OwnFiles) {
     this.file = own.placeOf(MEMORY_FILE);
-    this.marks = new Set(JSON.parse(String(readCacheFile(this.file) ?? '[]')) as string[]);
-    this.savedCount = this.marks.size;
+    this.saved = String(readCacheFile(this.file) ?? '[]');
+    this.marks = new Set(JSON.parse(this.saved) as string[]);
   }
 
   hasGiven(mark: string): boolean {
@@ -33,15 +33,29 @@ export class ReportMemory implements GivenMarks {
     this.marks.add(markDigest(mark));
   }
 
+  listImported(): readonly Student[] {
+    return [...this.marks].filter(isImportedRow).map(row => JSON.parse(row) as Student);
+  }
+
+  setImported(students: readonly Student[]): void {
+    for (const row of [...this.marks].filter(isImportedRow)) this.marks.delete(row);
+    for (const {email, id} of students) this.marks.add(JSON.stringify({email, id}));
+  }
+
   isForgotten(student: Student): boolean {
     this.forgotten ??= new ForgottenFilter([journalFile(this.own.folder)]);
     return this.forgotten.filterList([{name: '', student}]).length === 0;
   }
 
   save(): void {
-    if (this.marks.size === this.savedCount) return;
-    this.own.writeBy(MEMORY_FILE, () => writeCacheFile(this.file, JSON.stringify([...this.marks])));
+    const text = JSON.stringify([...this.marks]);
+    if (text !== this.saved) this.own.writeBy(MEMORY_FILE, () => writeCacheFile(this.file, text));
   }
+}
+
+/** A row of moodle.csv is kept as JSON, because an item may have to name its student. */
+function isImportedRow(entry: string): boolean {
+  return entry.startsWith('{');
 }
 
 function markDigest(mark: string): string {

@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {ownReports} from '../../../harness/instructor/reports/report-files';
 import {ReportMemory} from '../../../harness/instructor/reports/report-memory';
 import {Exports} from './agreeing-exports';
@@ -175,6 +176,38 @@ describe('after an upload,', () => {
     await upload('undo');
     expect(read(BEN)).to.equal('5');
     expect(staff.readStatus()).to.include(`${LEAVES}any uploaded mark in lab 1 of Ben Moog`);
+  });
+
+  describe('a student who had a row in moodle.csv', () => {
+    const listImported = (): string =>
+      JSON.stringify(new ReportMemory(ownReports(staff.trial.open().resultsFolder)).listImported());
+
+    beforeEach(async () => {
+      staff = new UploadStaff('moodle.csv');
+      staff.trial.write('course/students.csv', 'id,name,email\ns104,Eve Stone,eve@school.example');
+      await run('grade', EVE);
+      staff.trial.handIn('late/ben', 5);
+      staff.trial.write('roster.csv', 'file,name,email\nben,Ben Moog,ben@school.example\n');
+      await staff.trial.grade(1, 'late', {roster: staff.trial.at('roster.csv')});
+      await staff.confirmAll();
+    });
+
+    it('is named once an undo takes him out of the class', async () => {
+      expect(staff.readStatus()).to.not.include(LEAVES);
+      await run('undo');
+      await run('undo');
+      expect(staff.trial.read('results/moodle.csv')).to.not.include('Ben');
+      expect(staff.readStatus()).to.include(`${LEAVES}any uploaded mark of ben@school.example`);
+      await staff.confirmAll();
+      expect(staff.readStatus()).to.not.include(LEAVES);
+    });
+
+    it('leaves the memory when he is forgotten', async () => {
+      expect(listImported()).to.include('ben@');
+      await printedBy(() => forgetInCourse(staff.trial.open(), 'ben@school.example'));
+      expect(listImported()).to.not.include('ben@');
+      expect(staff.readStatus()).to.not.include(LEAVES);
+    });
   });
 
   it('an empty cell that would clear a partner\'s mark is a doubt', async () => {

@@ -3,7 +3,8 @@
  *
  * Moodle gives no export for it, and takes every cell. So only a whole row can be left alone.
  * Promises: it has a row for each known student who has a grade, or had one in an earlier file. A
- * column stays once it was written, for as long as the policy counts it.
+ * column stays once it was written, for as long as the policy counts it. A student who had a row
+ * and is no longer in the class is named.
  * Read next: cells.ts; moodle.ts, for the worksheet.
  */
 import {stringify} from 'csv-stringify/sync';
@@ -22,9 +23,9 @@ import {labsOf} from './grades-csv';
 import {listed, membersOf, mostOf, surePoints, tellDoubts, tellHeld} from './match-students';
 import {haveNoNameInCommon} from './name-keys';
 import {plainCell} from './plain-text';
-import type {GivenMarks, GradePart, ReportContext} from './report-maker';
+import type {GradePart, ReportContext} from './report-maker';
 import {listCountingLabs} from './totals-csv';
-import {labsOfPart, partInWords} from './upload';
+import {labsOfPart, LEAVES_MARKS, MARKS_STAY, partInWords} from './upload';
 
 export const ABOVE_MAXIMUM =
   ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
@@ -39,10 +40,12 @@ function hasWork(grade: Grade, lab: number): boolean {
   return gradebookPoints(grade, lab) !== undefined && !grade.missed?.includes(lab);
 }
 
+function isKnown(student: Student | undefined): student is Student {
+  return student?.email !== undefined || student?.id !== undefined;
+}
+
 export function importFile(grades: readonly Grade[], context: ReportContext): string {
   const {tell} = context;
-  const isKnown = (student: Student | undefined): student is Student =>
-    student?.email !== undefined || student?.id !== undefined;
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
@@ -59,9 +62,12 @@ export function importFile(grades: readonly Grade[], context: ReportContext): st
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
     hasWork(grade, lab) && mayBeOf(student, grade));
+  const imported = context.memory?.listImported() ?? [];
+  const wasImported = matchAnyOf(imported);
   const rows = grades.filter(({maybeAlso}) => maybeAlso === undefined)
-    .flatMap(grade => membersOf(grade).filter(isKnown).map(student => ({grade, student})))
-    .filter(row => decide(row, {}, context.memory).kind !== 'left alone');
+    .flatMap(grade => membersOf(grade).filter(isKnown)
+      .map(student => ({grade, student, mayHaveNewerMark: wasImported(student)})))
+    .filter(row => decide(row, {}).kind !== 'left alone');
   const [lost, sure] = [true, false].map(wanted => rows.filter(row => wanted === labs
     .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
@@ -71,19 +77,42 @@ export function importFile(grades: readonly Grade[], context: ReportContext): st
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
       `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, {...gist, remedy});
   }
+  rememberRows({imported, rows: sure!}, grades, context);
   return importTable(sure!, graded, context);
 }
 
-function keysOfStudent({email, id}: Student): readonly string[] {
-  return [email, id].flatMap(word => (word === undefined ? [] : `moodle.csv row ${word}`));
+/** Moodle finds a row's student by her e-mail or by her id. */
+function matchAnyOf(students: readonly Student[]): (student: Student) => boolean {
+  const listKeys = ({email, id}: Student): readonly string[] =>
+    [email?.toLowerCase(), id].filter(key => key !== undefined);
+  const keys = new Set(students.flatMap(listKeys));
+  return student => listKeys(student).some(key => keys.has(key));
+}
+
+/** A student who has left the class may still need her marks, so they are named and not cleared. */
+function rememberRows(
+  {imported, rows}: {readonly imported: readonly Student[]; readonly rows: readonly Row[]},
+  grades: readonly Grade[], {memory, tell}: ReportContext,
+): void {
+  const written = rows.map(({student}) => student);
+  const isWritten = matchAnyOf(written);
+  const earlier = imported.filter(student => !isWritten(student) && !memory?.isForgotten(student));
+  memory?.setImported([...earlier, ...written]);
+  const isInClass = matchAnyOf(grades.flatMap(membersOf).filter(isKnown));
+  const left = earlier.filter(student => !isInClass(student))
+    .map(({email, id}) => `any uploaded mark of ${email ?? id}`);
+  if (left.length === 0) return;
+  tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left)}`, {
+    ...summarizeItems(left.map(shown => ({shown})), MARKS_STAY), isHarmless: true,
+    remedy: 'They are no longer in the class. If their marks should go, clear them in Moodle',
+  });
 }
 
 function keyOfPart(part: GradePart): string {
   return `moodle.csv column ${partInWords(part)}`;
 }
 
-function decide({grade, student}: Row, part: GradePart, memory: GivenMarks | undefined): Decision {
-  const mayHaveNewerMark = keysOfStudent(student).some(key => memory?.hasGiven(key));
+function decide({grade, mayHaveNewerMark}: Row, part: GradePart): Decision {
   return decideCell({grade, part}, {exported: 'nothing', mayHaveNewerMark}, IMPORTER);
 }
 
@@ -141,12 +170,11 @@ function importTable(
     warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT});
   }
   for (const part of parts) memory?.noteGiven(keyOfPart(part));
-  for (const key of rows.flatMap(({student}) => keysOfStudent(student))) memory?.noteGiven(key);
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
-    ...rows.map(({grade, student}) => [
-      plainCell(student.email ?? ''), plainCell(student.id ?? ''), plainCell(student.name ?? ''),
-      ...parts.map(part => decide({grade, student}, part, memory))
+    ...rows.map(row => [
+      ...[row.student.email, row.student.id, row.student.name].map(text => plainCell(text ?? '')),
+      ...parts.map(part => decide(row, part))
         .map(decision => (decision.kind === 'points' ? decision.points : '-')),
     ]),
   ]);
@@ -155,6 +183,7 @@ function importTable(
 interface Row {
   readonly grade: Grade;
   readonly student: Student;
+  readonly mayHaveNewerMark: boolean;
 }
 
 /** A name tells whose it is not, unless it is a group's, as 'Team 3', or has no letters. */

@@ -90,6 +90,9 @@ export interface GroupUpload {
 export interface GivenMarks {
   hasGiven(mark: string): boolean;
   noteGiven(mark: string): void;
+  /** Lists the students who have had a row in moodle.csv. */
+  listImported(): readonly Student[];
+  setImported(students: readonly Student[]): void;
   /** A student who was forgotten in another clone may still have marks in this one's memory. */
   isForgotten(student: Student): boolean;
 }

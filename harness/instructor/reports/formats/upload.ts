@@ -18,6 +18,8 @@ import type {Matched, StudentRow} from './match-students';
 import type {GradePart, MatterGist, ReportContext} from './report-maker';
 
 export const EXCUSED = 'EX';
+export const LEAVES_MARKS = 'leaves marks on the platform that totals.csv does not have';
+export const MARKS_STAY = ['mark stays on the platform', 'marks stay on the platform'] as const;
 
 export function partInWords({lab, extra, column}: GradePart): string {
   return lab === undefined ? extra ?? column ?? 'total' : `lab ${lab}`;
@@ -106,9 +108,7 @@ export class Upload {
       grade === undefined && this.context.memory?.isForgotten(student.student) === true;
     const items = cells.filter(cell => !isForgotten(cell)).map(cell => toItem(cell,
       `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
-    this.raise('leaves marks on the platform that totals.csv does not have', items, {
-      words: ['mark stays on the platform', 'marks stay on the platform'], remedy,
-    });
+    this.raise(LEAVES_MARKS, items, {words: MARKS_STAY, remedy});
   }
 
   warn(line: string, gist?: MatterGist): void {
