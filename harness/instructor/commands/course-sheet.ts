@@ -21,7 +21,7 @@ import type {SheetPlan} from '../marking/write-sheet';
 import type {ClassGrades} from '../points/class-grades';
 import {worthOf} from '../points/policy';
 import {fileNames} from '../reports/formats/plain-text';
-import {writeWhole} from '../reports/report-writer';
+import {writeWhole} from '../reports/whole-files';
 import {REPORTS} from '../reports/report-files';
 import {wholeLab} from './grade-options';
 

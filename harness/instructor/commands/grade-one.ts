@@ -26,7 +26,7 @@ import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {EXIT} from '../../cli/exit-codes';
-import {writeWhole} from '../reports/report-writer';
+import {writeWhole} from '../reports/whole-files';
 import {setUpOne} from './grade-one-setup';
 import type {GradeOneOptions, OneSetup} from './grade-one-setup';
 import {leave} from '../../cli/leave';

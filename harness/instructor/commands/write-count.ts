@@ -8,7 +8,7 @@ import {EXTRAS} from '../points/extras';
 import type {ExtraKind} from '../points/extras';
 import {listWithCount, POINTS_FILE} from '../exams/counted-points';
 import type {CountedPoints} from '../exams/counted-points';
-import {writeWhole} from '../reports/report-writer';
+import {writeWhole} from '../reports/whole-files';
 
 /** @param out the folder as the instructor has named it. @throws ListMistake, CannotWrite */
 export function writeCount(kind: ExtraKind, out: string, count: readonly CountedPoints[]): void {

@@ -21,7 +21,7 @@ import {isFullName} from '../people/identity-keys';
 import {isTellingName, withoutTellingTeams} from '../people/team-names';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside, removeUnnamedFiles} from '../journal/kept-files';
-import {writeWhole} from '../reports/report-writer';
+import {writeWhole} from '../reports/whole-files';
 import {universalTimeField} from '../../submission/zip-format';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';

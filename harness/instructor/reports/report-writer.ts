@@ -16,8 +16,6 @@ import {SpentMemory} from './spent-memory';
 import {readRange} from './whole-files';
 import type {WrittenFiles, WrittenPart} from './written-files';
 
-export {writeWhole} from './whole-files';
-
 /** Only a course remembers its files. Other results make all of them each time. */
 export interface Remembered {
   readonly written: WrittenFiles;

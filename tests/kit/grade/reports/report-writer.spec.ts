@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {writeWhole} from '../../../../harness/instructor/reports/report-writer';
+import {writeWhole} from '../../../../harness/instructor/reports/whole-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 describe('a report that cannot be written', () => {
