@@ -4,6 +4,7 @@
  * Read next: write-sheet.ts; row-subjects.ts, which finds them again.
  */
 import type {StudentReference} from '../journal/acts';
+import type {HandIn} from '../journal/hand-ins';
 import {certainKeysOf} from '../people/identity-keys';
 import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
@@ -27,21 +28,44 @@ export function listSheetStudents(grades: ClassGrades): readonly SheetStudent[] 
   });
 }
 
-/** Sorts by tutor group, and keeps the members of a submission together. */
-export function sortForMarking(students: readonly SheetStudent[]): readonly SheetStudent[] {
-  const sortKey = ({person, names}: SheetStudent): string =>
-    `${person.student?.section ?? ''}\n${names[0]}`;
+/** Sorts by tutor group, and keeps the members of the lab's submissions together. */
+export function sortForMarking(
+  grades: ClassGrades, students: readonly SheetStudent[], lab: number,
+): readonly SheetStudent[] {
+  const keyByStudent = new Map(students.map(student => {
+    const {section = '', id = student.label} = student.person.student ?? {};
+    return [student, `${section}\n${nameSubmission(grades, student, lab) ?? id}`];
+  }));
   const {compare} = new Intl.Collator('en', {numeric: true});
-  return students.toSorted((a, b) => compare(sortKey(a), sortKey(b)));
+  return students.toSorted((a, b) => compare(keyByStudent.get(a)!, keyByStudent.get(b)!));
+}
+
+/**
+ * Returns the name of the student's last submission of a lab. Another lab's name may be another
+ * pair's, so it stands in only if nothing else tells who the student is.
+ */
+export function nameSubmission(
+  grades: ClassGrades, student: SheetStudent, lab: number,
+): string | undefined {
+  const last = findLastHandIn(grades, student, lab);
+  if (last !== undefined) return last.submission;
+  const {id, email, name} = student.person.student ?? {};
+  const isNamed = (id ?? email ?? name) !== undefined;
+  return isNamed ? undefined : student.names[0];
 }
 
 /** Everybody behind the student's last submission of a lab, including the student. */
 export function listMembers(
-  grades: ClassGrades, {grade}: SheetStudent, lab: number,
+  grades: ClassGrades, student: SheetStudent, lab: number,
 ): readonly Person[] {
-  const {handIns = []} = grades.rowOf(grade) ?? {};
-  const last = handIns.findLast(({asked}) => asked.includes(lab));
+  const last = findLastHandIn(grades, student, lab);
   return last === undefined ? [] : grades.people.ownersOf(last);
+}
+
+function findLastHandIn(
+  grades: ClassGrades, {grade}: SheetStudent, lab: number,
+): HandIn | undefined {
+  return grades.rowOf(grade)?.handIns.findLast(({asked}) => asked.includes(lab));
 }
 
 /** The checksum of the submission that counts in a lab; empty if there is none. */

@@ -28,7 +28,7 @@ import {
 import type {OpenColumn} from './sheet-cells';
 import {listSheetMistakes} from './sheet-mistakes';
 import {
-  countingChecksum, listIdentities, listSheetStudents, sortForMarking,
+  countingChecksum, listIdentities, listSheetStudents, nameSubmission, sortForMarking,
 } from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 import {formatCell, formatPoints, listCellEntries, showEntry} from './sheet-view';
@@ -69,8 +69,8 @@ export function makeSheet(grades: ClassGrades, plan: SheetPlan): WrittenSheet {
   const columns = listColumnsOfLab(grades.run.policy, plan.lab);
   const mistakes = makeMistakeRows(grades, plan);
   const titleById = new Map(mistakes.map(({subject, context}) => [subject, context.name]));
-  const students = chooseStudents(grades, plan.section)
-    .map(student => makeStudentRow(student, plan, titleById));
+  const students = chooseStudents(grades, plan)
+    .map(student => makeStudentRow(student, {grades, plan}, titleById));
   const rows = [...mistakes, ...students].map(row => fillRow(row, {grades, plan, columns}));
   const shown = CONTEXT_COLUMNS.filter(column => column === 'id' || column === 'name' ||
     rows.some(({context}) => context[column] !== undefined));
@@ -110,8 +110,8 @@ function makeMistakeRows(grades: ClassGrades, {lab, sheet}: SheetPlan): readonly
 }
 
 /** @throws WrongUse */
-function chooseStudents(grades: ClassGrades, section: string | undefined): readonly SheetStudent[] {
-  const all = sortForMarking(listSheetStudents(grades));
+function chooseStudents(grades: ClassGrades, {lab, section}: SheetPlan): readonly SheetStudent[] {
+  const all = sortForMarking(grades, listSheetStudents(grades), lab);
   if (section === undefined) return all;
   const sectionsOf = ({person}: SheetStudent): readonly string[] =>
     listSectionNames(person.student);
@@ -125,9 +125,10 @@ function chooseStudents(grades: ClassGrades, section: string | undefined): reado
 }
 
 function makeStudentRow(
-  student: SheetStudent, {lab, sheet}: SheetPlan, titleById: ReadonlyMap<Subject, Cell>,
+  student: SheetStudent, {grades, plan: {lab, sheet}}: Omit<Filling, 'columns'>,
+  titleById: ReadonlyMap<Subject, Cell>,
 ): SheetRow {
-  const {person, grade, names} = student;
+  const {person, grade} = student;
   const {id, email, name, section} = person.student ?? {};
   return {
     subject: person,
@@ -139,7 +140,7 @@ function makeStudentRow(
       id: id ?? email,
       name,
       section,
-      submission: names[0],
+      submission: nameSubmission(grades, student, lab),
       tests: earnedPoints(grade, lab),
       problem: describeFirstProblem(grade, lab, titleById),
     },

@@ -25,7 +25,8 @@ export function describeLab(source: MarkingSource): LabMarking {
   const marked = new MarkedLab(source);
   const {grades, lab, pointsMax, columns} = marked;
   const rule = makeUnmarkedRule(marked);
-  const owners = sortForMarking(marked.students()).map(student => marked.ownerOfStudent(student));
+  const owners = sortForMarking(grades, marked.students(), lab)
+    .map(student => marked.ownerOfStudent(student));
   const students = owners.map(owner => listStudent(marked, owner, rule));
   const mistakes = listSheetMistakes(grades, lab).map(({id, title, count}) => {
     const comments = listEntries(marked, marked.ownerOfMistake(id));

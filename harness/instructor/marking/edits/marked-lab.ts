@@ -13,6 +13,7 @@ import {ANONYMOUS} from '../../people/people';
 import type {ClassGrades} from '../../points/class-grades';
 import {RUBRIC} from '../../points/entries';
 import type {Subject} from '../../points/entries';
+import {studentLabel} from '../../points/point-changes';
 import {worthOf} from '../../points/policy';
 import {digestOfFile, isInPlace} from '../../points/staff-comments';
 import {oneLine} from '../../reports/formats/plain-text';
@@ -21,7 +22,9 @@ import {findMistakes} from '../../reports/mistakes';
 import {describeSubject} from '../marking-words';
 import {subjectToken} from '../row-key';
 import {columnOfCell, listColumnsOfLab} from '../sheet-cells';
-import {countingChecksum, listIdentities, listMembers, listSheetStudents} from '../sheet-students';
+import {
+  countingChecksum, listIdentities, listMembers, listSheetStudents, nameSubmission,
+} from '../sheet-students';
 import type {SheetStudent} from '../sheet-students';
 import {RUBRIC_KEY} from './protocol';
 import type {MarkedColumn, SubjectKey} from './protocol';
@@ -100,7 +103,7 @@ export class MarkedLab {
   ownerOfStudent(student: SheetStudent): StudentOwner {
     return {
       key: makeKey(listIdentities(student)[0]!),
-      label: oneLine(isAnonymous(student) ? this.labelAnonymous(student) : student.label),
+      label: oneLine(isAnonymous(student) ? this.labelAnonymous(student) : this.labelNamed(student)),
       subject: student.person,
       student,
       checksum: countingChecksum(student.grade, this.lab),
@@ -140,6 +143,10 @@ export class MarkedLab {
     const hidesNames = all.some(student => isAnonymous(student) && this.hasHandedIn(student));
     return all.filter(student =>
       !(hidesNames || isAnonymous(student)) || this.hasHandedIn(student));
+  }
+
+  private labelNamed(student: SheetStudent): string {
+    return studentLabel(student.person, [nameSubmission(this.grades, student, this.lab) ?? '']);
   }
 
   private labelAnonymous(student: SheetStudent): string {
