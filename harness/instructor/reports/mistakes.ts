@@ -16,6 +16,7 @@ import {roundPoints} from '../points/grade';
 import type {Cause, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import {gradedForm} from '../points/safety';
 import {gradedSymptom} from './graded-problems';
+import {countStudents} from './lab-states';
 import {notLoaded} from './not-loaded';
 import {shareOfCap} from './remarks';
 
@@ -45,6 +46,7 @@ export interface ClassMistake extends Pick<OwnMistake, 'id' | 'title' | 'harm'> 
   readonly grades: readonly Grade[];
   /** These are in the order of `grades`. */
   readonly cases: readonly MadeMistake[];
+  /** Each member of a group counts, because a mark may split the group's row at any time. */
   readonly cost: number;
 }
 
@@ -95,8 +97,8 @@ export function rankClassMistakes(
     harm: (cases.find(({harm}) => harm === 'data') ?? cases[0]!).harm,
     lab: cases[0]!.lab.lab,
     grades: cases.map(({grade}) => grade),
-    cost: cases.reduce((sum, {cost}) => sum + cost, 0),
-    firstCount: cases.filter(({isFirst}) => isFirst).length,
+    cost: cases.reduce((sum, {cost, grade}) => sum + cost * countStudents([grade]), 0),
+    firstCount: countStudents(cases.filter(({isFirst}) => isFirst).map(({grade}) => grade)),
   }));
   return mistakes.sort((a, b) => Number(isNotCompiling(a)) - Number(isNotCompiling(b)) ||
     b.firstCount - a.firstCount || b.cost - a.cost || (a.id < b.id ? -1 : 1));

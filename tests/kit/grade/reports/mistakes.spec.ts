@@ -96,6 +96,15 @@ describe('the mistakes of a class', () => {
     expect(ranking(grade, {...grade}, {...grade})).to.deep.equal(['1/small by 0,1,2 costs 1.20']);
   });
 
+  it('cost and rank the same whether a pair has one row or two', () => {
+    const students = [{id: 's1'}, {id: 's2'}];
+    const [ofPair, alone] = [failing({small: {}}), failing({large: {}})];
+    const rank = (...grades: readonly Grade[]) =>
+      rankClassMistakes([...grades, alone], 1).map(({id, cost}) => `${id} ${cost.toFixed(2)}`);
+    expect(rank({...ofPair, students})).to.deep.equal(['1/small 0.80', '1/large 1.50'])
+      .and.deep.equal(rank(...students.map(student => ({...ofPair, student}))));
+  });
+
   it('stay apart in two labs, even if the same students made them', () => {
     expect(ranking(failing({small: {}}, {small: UNSAFE})))
       .to.deep.equal(['2/small by 0 costs 3.00', '1/small by 0 costs 0.40']);

@@ -77,13 +77,10 @@ function mistakeRow(mistake: ClassMistake, view: ClassView, scope: ClassScope): 
 ${view.progress === undefined ? buttons(mistake) : NOTHING}</li>\n`;
 }
 
-/** The cost is a sum, in which a group's submission counts once. */
-function describeCost({cost, cases, grades}: ClassMistake): string {
+function describeCost({cost, grades}: ClassMistake): string {
   const points = pointsText(cost > EXACT_COST_MAX ? Math.round(cost) : cost);
   const sum = `cost ${points} ${points === '1' ? 'point' : 'points'}`;
-  if (cases.length === 1) return sum;
-  if (countStudents(grades) === cases.length) return `${sum} in total`;
-  return `${sum} across ${countOf(cases.length, 'submission')}`;
+  return countStudents(grades) === 1 ? sum : `${sum} in total`;
 }
 
 function buttons(mistake: ClassMistake): Content {
