@@ -113,6 +113,8 @@ export interface LabGrade {
   readonly handIns?: readonly HandInGrade[];
   /** The lab, graded without the tests that are shown last. Absent if all are shown at once. */
   readonly earlierStage?: LabGrade;
+  /** Only an earlier stage has this. It is set for everybody if the policy has a safety cap. */
+  readonly mayBeCappedLater?: true;
 }
 
 export interface BrokenLab {

@@ -134,6 +134,7 @@ function gradeEarlierStage(
     ...grade, pointsMost: roundPoints(worth),
     // The runs are not compared, because a later test may decide how far the own run has gone.
     ownPoints: grade.points, standInPoints: null,
+    ...(policy.safety?.labAtMost ?? 1) < 1 && {mayBeCappedLater: true},
     // Schema 1 kept only the tests of the run that counts.
     ...found.former !== undefined && {counted},
   };

@@ -49,6 +49,28 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   };
 }
 
+/** Says what a student's feedback lacks. The words never depend on the unseen tests' verdicts. */
+export function describeUnseenTests(whole: Grade, seen: Grade): string | undefined {
+  const points = roundPoints(sumOf(whole.labs, 'pointsMost') - sumOf(seen.labs, 'pointsMost'));
+  if (points <= 0) return undefined;
+  const sentences = [
+    `Tests that are not shown here are worth ${points} further points.`,
+    'The points on this page are without them.',
+  ];
+  if (countTestsWithStep(seen) < countTestsWithStep(whole)) {
+    sentences.push('They also lack any step points that depend on those tests.');
+  }
+  if (seen.labs.some(({mayBeCappedLater}) => mayBeCappedLater)) {
+    sentences.push('If one of those tests finds that your code can lose data, the safety cap ' +
+      'applies, and the lab may earn fewer points than are shown here.');
+  }
+  return sentences.join(' ');
+}
+
+function countTestsWithStep({labs}: Grade): number {
+  return labs.flatMap(lab => lab.scenarios).filter(({step}) => step !== undefined).length;
+}
+
 /** Takes a penalty from the seen tests alone, because its size could give away the others. */
 export function scoreSeenLateness(
   {pointsOwed, ...late}: Lateness, {labs}: Grade, seen: ReadonlySet<Visibility>,

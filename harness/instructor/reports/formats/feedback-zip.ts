@@ -13,7 +13,7 @@ import {groupedBy} from '../../../system/grouped-by';
 import {nameList} from '../../people/name-list';
 import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
-import {feedbackOf, releasedOf} from '../feedback';
+import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
@@ -244,8 +244,10 @@ function planAnswer(upload: Upload): PlannedAnswer | readonly PlannedAnswer[] {
 
 function pageInWords(grade: Grade, summarize: (seen: Grade) => string): string {
   const seen = feedbackOf(grade);
+  const unseen = describeUnseenTests(grade, seen);
   return [
     summarize(seen),
+    ...unseen === undefined ? [] : [unseen],
     ...seen.labs.flatMap(groupsOf).filter(({hasPassed}) => !hasPassed)
       .map(group => `${group.name}: ${group.points} of ${group.pointsMost}\n${groupText(group)}`),
   ].join('\n\n');

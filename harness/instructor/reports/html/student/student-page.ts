@@ -8,9 +8,9 @@
 import {replayCommandFor} from '../../../../scenario/token';
 import type {AskedAbout} from '../../../exams/ask-submission';
 import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
-import {roundPoints, settledPoints, sumOf} from '../../../points/grade';
+import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
-import {feedbackOf} from '../../feedback';
+import {describeUnseenTests, feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';
 import {NOT_GRADED_YET, describeSharedPart, findWorstProblem} from '../../remarks';
@@ -96,16 +96,8 @@ export function sharedPage(shared: SharedPart, setting: PageSetting): string {
 }
 
 function unseenNotice(whole: Grade, seen: Grade): readonly Content[] {
-  const points = roundPoints(sumOf(whole.labs, 'pointsMost') - sumOf(seen.labs, 'pointsMost'));
-  if (points <= 0) return [];
-  const ofSteps = countTestsWithStep(seen) < countTestsWithStep(whole)
-    ? ' They also lack any step points that depend on those tests.' : '';
-  return [html`<li>Tests that are not shown here are worth
-${pointsText(points)} further points. The points on this page are without them.${ofSteps}</li>`];
-}
-
-function countTestsWithStep({labs}: Grade): number {
-  return labs.flatMap(lab => lab.scenarios).filter(({step}) => step !== undefined).length;
+  const text = describeUnseenTests(whole, seen);
+  return text === undefined ? [] : [html`<li>${text}</li>`];
 }
 
 function gradeTabs(grade: Grade, reader: Reader, setting: PageSetting): readonly Tab[] {

@@ -1,9 +1,11 @@
 /** The page that a student is given: what they may see, and a way to nobody else's. */
 import {expect} from 'chai';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {labGrade} from '../../../../../harness/instructor/points/settle-lab';
 import {groupPage} from '../../../../../harness/instructor/reports/html/html-report';
 import {checksumOf} from '../../../../../harness/submission/checksum';
-import {withStages} from '../../run/made-grades';
+import {foundLab, foundScenario, withStages} from '../../run/made-grades';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, changeFailures, gradeFor} from './sample-class';
 import {sampleClass} from './sample-students';
@@ -111,6 +113,24 @@ describe('the page of a student', () => {
     expect(feedbackOf(told).pointsMost).to.equal(97.5);
     expect(textOf(groupPage({...told, pointsMost: 0}, {kit: told.kit})))
       .to.include('Tests that are not shown here are worth 2.5 further points');
+  });
+
+  it('tells everybody alike that an unseen test can cap the lab, if there is a cap', () => {
+    const readPage = (labAtMost: number, hidden: object): string => {
+      const visibility = {...DEFAULT_POLICY.visibility, hidden: 'hidden'} as const;
+      const scenarios = [{name: 'shown'}, {name: 'unseen', isHidden: true, ...hidden}];
+      const found = {
+        ...foundLab(1, 10), weights: {public: 1, hidden: 1},
+        scenarios: scenarios.map(test => foundScenario({verdict: 'passed', weight: 1, ...test})),
+      };
+      const labs = [labGrade(found, {...DEFAULT_POLICY, visibility, safety: {labAtMost}})];
+      const grade = {...gradeFor({submission: 'sly', labs: 0, mistakes: []}), labs};
+      return textOf(pagesOf([grade]).get('feedback/sly.html')!);
+    };
+    expect(readPage(0.7, {verdict: 'failed', broke: ['one-vote']}))
+      .to.include('the lab may earn fewer points than are shown here')
+      .and.equal(readPage(0.7, {}));
+    expect(readPage(1, {})).to.include('further points').and.not.include('fewer points');
   });
 
   it('opens on the newest submission, even if only an older one has failures', () => {
