@@ -8,12 +8,9 @@
 import type {CaseStory, Overrun} from '../guests/direct/case-story';
 import {LabFailure} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
-import {failureOfMismatch} from './direct-failures';
+import {NAMED_FRAME, failureOfMismatch} from './direct-failures';
 import type {TestInFile} from './direct-tests';
 import {allLabs} from './labs';
-
-/** Matches 'work (skeleton/driver.ts:93)'. */
-const NAMED_FRAME = /^(?:\w+\.)?(\w+) \((.+)\.ts:\d+\)$/;
 
 interface StoppedCase extends TestInFile {
   readonly story: CaseStory | undefined;

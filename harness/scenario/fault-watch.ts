@@ -129,6 +129,7 @@ const RULES: Readonly<Record<Told, Rule>> = {
 
 /** The rule that a thrown error breaks. */
 export const THROWN = RULES.throw.id;
+export const ENDLESS = UNFINISHED_INPUT.id;
 export const MISSING_FILE = RULES.missing.id;
 /** A test's own code can break these rules too, if it runs in a box. */
 export const ERROR_RULES: readonly RuleId[] =

@@ -35,6 +35,13 @@ const CLASSIC_MISTAKES: readonly (readonly [string, number, Edit, string])[] = [
   ['5', 3, ['election.ts', 'Id;\n    server.resetElectionTimer();', 'Id;'], 'timer is left alone'],
 ];
 
+/** Each row has a lab, a test, the place of an endless loop, and the function that hangs. */
+const HANGING_CALLS = [
+  ['1', 'direct-long-request', ['log.ts', 'this.entries.length = position;'], 'appendEntries'],
+  ['1', 'direct-several-terms', ['log.ts', 'return this.entries.slice('], 'entriesFrom'],
+  ['2', 'direct-own-messages', ['network.ts', 'endpoint.arrived.push(packet);'], 'deliver'],
+] as const;
+
 describe('a direct test', () => {
   const host = new InProcessHost({});
   let folder: string;
@@ -96,6 +103,15 @@ describe('a direct test', () => {
       const edit: Edit = ['terms.ts', FOLLOWS, `${FOLLOWS} if (term === 10) ${stop};`];
       expect((await factsOf('direct-later-term', edit)).at(-1))
         .to.equal('Call: becomeFollower(server, 10)');
+    });
+  }
+
+  for (const [lab, name, [file, statement], call] of HANGING_CALLS) {
+    it(`shows a loop under ${call}, although no step of ${name} calls it`, async () => {
+      const [result] = await run(lab, [name], [file, statement, `for (;;);\n${statement}`]);
+      const {parts} = result!.shown.failure!;
+      expect(parts.claim).to.match(new RegExp(`uring ${call}\\(…\\), your code does not end`));
+      expect(parts.call).to.equal(call);
     });
   }
 
