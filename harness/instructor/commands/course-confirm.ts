@@ -70,7 +70,7 @@ function listLines(
 ): readonly AdjustLine[] {
   const finder = new StudentFinder(grades.people);
   const items = matters.flatMap(matter => findItems(code, matter));
-  const lines = items.flatMap(({submission, labs}) => {
+  const lines = items.flatMap(({code: ofItem, submission, labs}) => {
     // Any student can hold the confirmation of an item without a submission.
     const holder = grades.grades.find(one => (submission === undefined
       ? one.labs.some(own => labs?.includes(own.lab) ?? true) : one.submission === submission));
@@ -78,7 +78,7 @@ function listLines(
     if (grade === undefined) return [];
     // A code counts in any lab, but a comment needs one.
     const lab = labs?.[0] ?? (grade.labs.at(-1) ?? grades.labs.at(-1))?.lab ?? 1;
-    const points = {lab, points: 0, reason: confirmationText(code)};
+    const points = {lab, points: 0, reason: confirmationText(ofItem)};
     return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
   });
   if (lines.length > 0) return [...new Map(lines.map(line => [line.person, line])).values()];
@@ -88,6 +88,8 @@ function listLines(
 
 function findItems(code: string, matter: Matter): readonly CodedItem[] {
   const {codedItems = [], text, labs} = matter;
+  // The code of a matter with coded items stands for all of them.
+  if (matter.code === code && codedItems.length > 0) return codedItems;
   const isOfWhole = matter.code === code ||
     /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
   if (isOfWhole) return [{code, submission: undefined, labs}];

@@ -23,6 +23,7 @@ import {findDownloadMatters, findTestMatters} from './download-findings';
 import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
 import {isAboutEmptyList, notesOnExtras} from './extra-notes';
 import {findGuessMatters} from './guess-matters';
+import {findLowScores} from './low-scores';
 import {findMoodleMatters} from './moodle-matters';
 import {findPunctualScores} from './punctual-scores';
 
@@ -30,7 +31,7 @@ export function findCommonMatters(findings: Findings, grades: ClassGrades): read
   return [
     ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
     ...findResultMatters(grades), ...findDoubtfulPushes(grades),
-    ...findTimeMatters(grades), ...findOutranked(grades),
+    ...findTimeMatters(grades), ...findOutranked(grades), ...findLowScores(grades),
   ];
 }
 

@@ -1,0 +1,120 @@
+/** Staff hear of a written lab that earns less than half, and its student does not. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
+import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import type {Taken} from '../../../harness/instructor/grader/intake/submission';
+import {UNREADABLE} from '../../../harness/scenario/fault-watch';
+import {checksumOf} from '../../../harness/submission/checksum';
+import {foundLab, foundScenario} from '../grade/run/made-grades';
+import {fakePool, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {TrialSheet} from './trial-sheet';
+
+const RESULTS: Readonly<Record<string, Partial<ScenarioFound>>> = {
+  '+': {verdict: 'passed'},
+  '-': {verdict: 'failed', cause: 'rule', reason: 'It is stuck.'},
+  't': {verdict: 'not written'},
+  '!': {verdict: 'failed', cause: 'fault', rule: UNREADABLE, reason: 'It has no end.'},
+};
+const SLIP = '+---------';
+
+/** A submission has a sign for each test. Ten tests are a part, and have one step. */
+function judge({texts, digest}: Taken, lab: number): LabFound {
+  const signs = String([...texts.values()][0]).split(/\s/)[2]!;
+  const isByPart = signs.length > 10;
+  const scenarios = [...signs].map((sign, position) => foundScenario({
+    name: `test-${position}`, weight: 1, step: 2, ...RESULTS[sign],
+    ...isByPart && {part: position < 10 ? 'a' : 'b'},
+  }));
+  return foundLab(lab, 0, {
+    pointsMost: signs.length, scenarios, checksum: checksumOf(digest), ...isByPart && {isByPart},
+  });
+}
+
+describe('a written lab that earns less than half', () => {
+  let trial: TrialCourse;
+  let downloadCount = 0;
+  const listItems = (): readonly string[] =>
+    statusLines(trial.open()).filter(line => line.includes('less than half'));
+  const listNames = (): readonly string[] => listItems().join().match(/s10\d/g) ?? [];
+  const confirm = (): Promise<string> => printedBy(() =>
+    confirmItems(trial.open(), [/course confirm (\w{6})/.exec(listItems()[0]!)![1]!]));
+  const mark = async (id: string, cells: Record<string, string>): Promise<string> =>
+    (await TrialSheet.write(trial, {}, 3)).set(id, cells).give();
+
+  function grade(lab: number, signsById: Readonly<Record<string, string>>): Promise<string> {
+    const download = `download-${downloadCount++}`;
+    for (const [id, signs] of Object.entries(signsById)) {
+      trial.handIn(`${download}/${id}`, 0, {version: `${signs} by ${id}`});
+    }
+    const pool = fakePool({}, (taken, labs) => ({labs: labs.map(one => judge(taken, one))}));
+    const request = {
+      labs: String(lab), download: trial.at(download), anyway: true,
+      at: `2020-11-10 10:${10 + downloadCount}`,
+    };
+    return printedBy(() => gradeCourse(trial.open(), request, ({submissions, run}) =>
+      gradeClass(submissions, {
+        ...run, kitDigest: 'code 1',
+        grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool},
+      })));
+  }
+
+  beforeEach(() => {
+    tickOnEachLook();
+    trial = new TrialCourse({stepPoints: [3, 7]});
+  });
+  afterEach(() => {
+    trial.remove();
+    sinon.restore();
+  });
+
+  it('is listed if it compiles and meets no todo, and only for staff', async () => {
+    trial.reports = ['html'];
+    await grade(3, {
+      s100: SLIP, s101: '+++++-----', s102: '+--------t', s103: '!!!!!!!!!!', s104: '++++------',
+    });
+    expect(listItems()).to.have.length(1);
+    expect(listItems()[0]).to.include('points: s100 (1 of 10), s104 (4 of 10).')
+      .and.include('rubric');
+    expect(trial.read('results/report/lab-3.html'))
+      .to.include('2 submissions without a todo earn less than half in lab 3');
+    await confirm();
+    expect(trial.read('results/report/lab-3.html')).to.not.include('less than half');
+    expect(trial.read('results/feedback/s100.html')).to.not.match(/less than half|checked \w{6}/);
+  });
+
+  it('has one item per lab with step points, names the part, and allows the upload', async () => {
+    await grade(1, {s100: SLIP});
+    expect(await grade(3, {s100: SLIP})).to.match(/Upload \S*canvas\.csv/);
+    await grade(7, {s100: `${SLIP}tttttttttt`, s101: `++++++++++${SLIP}`});
+    expect(listItems()).to.have.length(2);
+    expect(listItems()[0]).to.include('In lab 3');
+    expect(listItems()[1]).to.include('s100 (7a: 1 of 10), s101 (7b: 1 of 10).');
+  });
+
+  it('leaves the list with a mark, but not with points for the whole class', async () => {
+    await grade(3, {s100: SLIP, s101: SLIP});
+    const student = trial.write('all.csv', 'id,points,reason\ns100,1,bonus\ns101,1,bonus\n');
+    await printedBy(() => adjustPoints(trial.open(), {student, part: '3'}));
+    expect(listNames()).to.deep.equal(['s100', 's101']);
+    await mark('s100', {comment: 'One index is off.'});
+    expect(listNames()).to.deep.equal(['s101']);
+  });
+
+  it('stays confirmed whatever is marked, and only a new submission is listed', async () => {
+    await grade(3, {s100: SLIP, s101: SLIP, s102: SLIP});
+    await mark('s102', {adjustment: '5'});
+    await confirm();
+    expect(listItems()).to.deep.equal([]);
+    await mark('s100', {adjustment: '6'});
+    await mark('s102', {adjustment: ''});
+    expect(listItems()).to.deep.equal([]);
+
+    await grade(3, {s101: '++--------', s103: SLIP});
+    expect(listNames()).to.deep.equal(['s101', 's103']);
+  });
+});
