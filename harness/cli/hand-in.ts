@@ -79,18 +79,19 @@ export async function handInCommand(
     ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`,
     ...ofGit, '', 'Points on the public tests (the zip is ready, so you need not wait for them):');
   const notLoaded: ScenarioResult[] = [];
-  const typeErrors = await countHomePoints(texts, labs, lab => {
+  const store = new ProgressStore(subject).load();
+  const typeErrors = await countHomePoints(texts, labs, store, lab => {
     notLoaded.push(...lab.notLoaded ?? []);
     const gains = lab.stepGains?.map(gain => stepGainInWords(lab.named.lab.number, gain)) ?? [];
     const reasons = [...gains, ...lab.notRun?.split('\n') ?? []].map(line => `    ${line}`);
-    const lines = describeUncountedProgram(lab, subject);
+    const lines = describeUncountedProgram(lab, subject, store);
     print(...lines ?? [`  ${pointsLine(lab, subject)}`, ...reasons]);
   });
   if (typeErrors !== 0) {
     print(`  ${typeErrors === undefined ? 'Types were not checked'
       : counted(typeErrors, 'type error')}: ${commandForLabs(words, subject)} says more`);
   }
-  if (words.length === 0) print(...describeBegunElectives(subject));
+  if (words.length === 0) print(...describeBegunElectives(subject, store));
   print(...describeLoadErrors(notLoaded, texts, look));
   if (!isCourseCopy()) return leave(EXIT.passed);
   print('', `Nothing has been sent. Upload ${shown} to your course.`,
@@ -104,11 +105,11 @@ export async function handInCommand(
  */
 function describeUncountedProgram(
   {named: {lab, part}, points, failed, notWritten}: LabPoints, subject: Subject,
+  store: ProgressStore,
 ): readonly string[] | undefined {
   if (isCourseCopy() || lab.isFromScratch !== true) return undefined;
   const isUnwritten = notWritten > 0 && points === 0 && failed === 0;
   if (!isUnwritten || gradedLanguage(subject, lab) !== undefined) return undefined;
-  const store = new ProgressStore(subject).load();
   const lastCommand = store.programOf(store.units.find(unit => unit.lab === lab)!);
   const hasChosenTypeScript = lab.files.some(({file}) => path.basename(file) === lastCommand);
   if (hasChosenTypeScript) return undefined;
@@ -122,8 +123,7 @@ function describeUncountedProgram(
 }
 
 /** The zip has the files of all labs, but an elective's points are counted only if it is named. */
-function describeBegunElectives(subject: Subject): readonly string[] {
-  const store = new ProgressStore(subject).load();
+function describeBegunElectives(subject: Subject, store: ProgressStore): readonly string[] {
   const electives = allLabs().filter(lab => !usualLabs().includes(lab));
   const begun = electives.filter(lab =>
     store.units.some(unit => unit.lab === lab && store.standing(unit).state !== 'waiting'));
@@ -156,7 +156,7 @@ function zipFileNamed(out: string | undefined): string {
 }
 
 function pointsLine(
-  {named: {lab, part}, points, pointsMost, failed, notWritten, loop, cap}: LabPoints,
+  {named: {lab, part}, points, pointsMost, failed, notWritten, postponed, loop, cap}: LabPoints,
   subject: Subject,
 ): string {
   const name = part?.name ?? lab.name;
@@ -166,9 +166,13 @@ function pointsLine(
     ...loop === undefined ? [] : [`an endless loop in ${loop} stopped the others`],
     ...notWritten === 0 ? [] : [`${notWritten} not written yet`],
   ];
+  const notes = [
+    ...problems.length === 0 ? [] : [`${problems.join(', ')} (${commandForLabs([name], subject)})`],
+    ...postponed === 0 ? [] : [`${postponed} postponed on the short way`],
+  ];
   return `Lab ${lab.number}${part?.letter ?? ''} ${name}`.padEnd(24) +
     `${points} of ${pointsMost}`.padStart(12) +
-    (problems.length === 0 ? '' : `  ${problems.join(', ')} (${commandForLabs([name], subject)})`);
+    (notes.length === 0 ? '' : `  ${notes.join(', ')}`);
 }
 
 function commandForLabs(words: readonly string[], subject: Subject): string {

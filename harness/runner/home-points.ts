@@ -11,7 +11,11 @@ import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
 import {Watchdog} from '../host/watchdog';
 import {sumPoints} from '../progress/standing';
+import {findStepNumber} from '../progress/units';
+import {isPostponedTest, isSkippedStep} from '../progress/ways';
+import {fullTitleOf} from '../report/scenario-list';
 import {capInCourse} from '../scenario/course';
+import type {ScenarioDefinition} from '../scenario/definition';
 import {buildProgram} from '../programs/home-build';
 import {startProgramHost} from '../programs/home-program';
 import {gradedLanguage} from '../programs/own-language';
@@ -32,6 +36,7 @@ import {isRunning} from '../system/process-mark';
 import {removeFolder} from '../system/remove-folder.js';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
+import type {ProgressStore} from './progress-store';
 import {noticeSlowTests} from './subject-host';
 
 export interface LabPoints {
@@ -41,6 +46,8 @@ export interface LabPoints {
   readonly stepGains?: readonly StepGain[];
   readonly failed: number;
   readonly notWritten: number;
+  /** These tests wait for code that the short way skips. `notWritten` does not count them. */
+  readonly postponed: number;
   /** The course's cap, if a rule that protects data is broken. */
   readonly cap: number | undefined;
   /** The place of an endless loop, if it kept the rest of the lab's tests from running. */
@@ -51,12 +58,18 @@ export interface LabPoints {
   readonly notRun?: string;
 }
 
+interface Counting extends ResultOptions {
+  readonly store: ProgressStore;
+}
+
 /**
+ * @param store has the order in which the student takes the steps.
  * @param onLab is called as soon as a lab is counted.
  * @returns the number of type errors, or undefined if no type checker works here.
  */
 export async function countHomePoints(
-  texts: GradedTexts, labs: readonly NamedLab[], onLab: (points: LabPoints) => void,
+  texts: GradedTexts, labs: readonly NamedLab[], store: ProgressStore,
+  onLab: (points: LabPoints) => void,
 ): Promise<number | undefined> {
   const subject = {name: 'skeleton', folder: makeFolderForCopy()};
   const watchdog = Watchdog.start();
@@ -67,7 +80,7 @@ export async function countHomePoints(
     const typeErrors = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
       .then(({length}) => length, () => undefined);
     for (const named of labs) {
-      const options = {subject, host, explain: false};
+      const options = {subject, host, store, explain: false};
       onLab(await countOnProgram(named, options) ?? await countLab(named, options));
     }
     return await typeErrors;
@@ -89,9 +102,7 @@ function makeFolderForCopy(): string {
 }
 
 /** Undefined if the lab's TypeScript is graded. */
-async function countOnProgram(
-  named: NamedLab, options: ResultOptions,
-): Promise<LabPoints | undefined> {
+async function countOnProgram(named: NamedLab, options: Counting): Promise<LabPoints | undefined> {
   if (named.lab.isFromScratch !== true) return undefined;
   const language = gradedLanguage(options.subject, named.lab);
   if (language === undefined) return undefined;
@@ -104,17 +115,17 @@ async function countOnProgram(
     if (!(error instanceof WrongUse)) throw error;
     const pointsMost = sumPoints(registry.scenariosNamed(named));
     return {
-      named, points: 0, pointsMost, failed: 0, notWritten: 0, loop: undefined,
+      named, points: 0, pointsMost, failed: 0, notWritten: 0, postponed: 0, loop: undefined,
       cap: undefined, notRun: error.message,
     };
   }
 }
 
-async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoints> {
+async function countLab(named: NamedLab, {store, ...options}: Counting): Promise<LabPoints> {
   const all = registry.scenariosNamed(named);
   const results: ScenarioResult[] = [];
   const loops = new RepeatedLoop();
-  let [failed, notWritten] = [0, 0];
+  let [failed, notWritten, postponed] = [0, 0, 0];
   for (const definition of all) {
     if (loops.placeIn(definition.lab) !== undefined) break;
     // Boxes must run outside of any promise.
@@ -123,12 +134,14 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
     loops.note(result);
     results.push(result);
     if (result.verdict === 'failed') failed++;
-    if (result.verdict === 'not written') notWritten++;
+    if (result.verdict !== 'not written') continue;
+    if (isPostponed(definition, result, store)) postponed++;
+    else notWritten++;
   }
   const skipped = all.slice(results.length).map(describeScenario);
   const chosen = [...results, ...skipped];
   return {
-    named, failed, notWritten,
+    named, failed, notWritten, postponed,
     notLoaded: results.filter(({shown}) => failedToLoad(shown)),
     points: roundPoints(pointsAtHome(chosen)),
     stepGains: listStepGainsAtHome(chosen),
@@ -136,4 +149,14 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
     cap: results.some(canLoseData) ? capInCourse(named.lab.number) : undefined,
     loop: loops.placeIn(named.lab.number),
   };
+}
+
+function isPostponed(
+  test: ScenarioDefinition, {shown}: ScenarioResult, {units, way}: ProgressStore,
+): boolean {
+  const unit = units.find(({lab, part}) => lab.number === test.lab && part?.letter === test.part);
+  if (unit === undefined) return false;
+  const step = findStepNumber(unit, fullTitleOf(test));
+  return isSkippedStep(unit, step, way) ||
+    isPostponedTest({lab: test.lab, step, waitsFor: shown.notWritten}, way);
 }

@@ -49,6 +49,19 @@ describe('a learner on the short way', () => {
     expect(out).to.include('Lab 1, step 6: ').and.include('Steps 2, 3, 4 and 5 are done.');
   });
 
+  it('reads in hand-in that the same tests are postponed, and not that they are unwritten', () => {
+    writeShortWaySolution(mine.path);
+    const handIn = (way: string, lab: string): string => {
+      run('status', '--way', way);
+      return run('hand-in', lab, '--out', path.join(mine.path, 'hand-in.zip')).out;
+    };
+    takeFromReference('log.ts');
+
+    expect(handIn('short', '1')).to.match(/Lab 1 log +5 of 8 {2}13 postponed on the short way\n/);
+    expect(handIn('full', '1')).to.match(/Lab 1 log +5 of 8 {2}13 not written yet \(/);
+    expect(handIn('short', '3')).to.match(/14\.6 of 15 {2}1 postponed on the short way\n/);
+  });
+
   it('is told on stderr which tests another reporter leaves out', () => {
     run('status', '--way', 'short');
     takeFromReference('log.ts');
