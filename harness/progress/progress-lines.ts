@@ -5,6 +5,7 @@
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {describeHomePoints} from '../scenario/course';
 import {testCommandHere} from '../system/npm-test';
 import {alignColumns, counted, wrap} from '../world/text-layout';
 import type {FinaleSetting} from './finale-lines';
@@ -47,7 +48,8 @@ export function overviewLines(
   const lines = core.filter(standing => !later.includes(standing)).flatMap(rowsOf);
   if (later.length > 0) lines.push('', 'After the short way:', ...later.flatMap(rowsOf));
   const pointsMax = sumPoints(core.map(standing => ({points: standing.pointsMax})));
-  if (pointsMax > 0) lines.push(`${sumPoints(core)} of ${pointsMax} points in your last runs`);
+  const total = `${sumPoints(core)} of ${pointsMax} ${describeHomePoints()} in your last runs`;
+  if (pointsMax > 0) lines.push(total);
   if (finale.length > 0) lines.push('', 'The finale:', ...finale.flatMap(rowsOf));
   if (optional.length > 0) lines.push('', 'Optional:', ...optional.flatMap(rowsOf));
   return lines;

@@ -20,7 +20,7 @@ import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {endingLines, hasBailed, unwrittenLines} from './report-ending';
+import {endingLines, knowsScore, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -39,7 +39,7 @@ export interface LabReportOptions extends PrintOptions {
   readonly brief?: boolean;
   /** Whether each lab and each part of the kit get one line, even if all tests pass. */
   readonly isSummary?: boolean;
-  /** Whether some tests were picked. Each of them keeps its line. */
+  /** Whether some tests were picked. Each of them keeps its line, and no points are shown. */
   readonly isSelection?: boolean;
   /** Whether the first failure is also named at once. */
   readonly hasNews?: boolean;
@@ -318,7 +318,7 @@ export class LabReport {
     // A lab that is not begun gets no line.
     const postponed = this.options.postponed?.filter(test => test.lab === this.lab?.lab &&
       test.part === this.lab.part);
-    const run = {hasBailed: hasBailed({options: this.options, unreached: this.unreachedTests})};
+    const run = {knowsScore: knowsScore({options: this.options, unreached: this.unreachedTests})};
     if (waiting.length < tests.length) this.heldLabLines.push(labLine(tests, postponed, run));
     if (this.options.isSummary === true) this.writeSummary(this.heldLabLines.splice(0));
     this.testsOfLab = [];

@@ -3,6 +3,7 @@
  *
  * Read next: report-ending.ts, which places these lines.
  */
+import {describeHomePoints} from '../scenario/course';
 import {listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
 import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
@@ -34,8 +35,9 @@ export function pointLines(
     return [`${got} of ${of}`];
   });
   if (sums.length === 0) return [];
-  const all = sums.length === 1 ? `${sums[0]} points` : `${sums[0]} points, electives ${sums[1]}`;
-  const total = all + notePointlessFailures(results, plainTests);
+  const ofElectives = sums.length === 1 ? '' : `, electives ${sums[1]}`;
+  const note = notePointlessFailures(results, plainTests);
+  const total = `${sums[0]} ${describeHomePoints()}${ofElectives}${note}`;
   if (rows.length === 1) return [total];
   return [...alignColumns(rows.map(([lab, {got, of}]) => (
     [lab, points(got), 'of', points(of)]

@@ -309,9 +309,10 @@ function notRunNotes({notRun, options}: Ending): readonly string[] {
   return notRunLines(notRun, options.verboseCommand).map(line => tidy(line, options));
 }
 
-/** Returns true if --bail has kept tests from running. The run's points are then unknown. */
-export function hasBailed(run: Pick<Ending, 'options' | 'unreached'>): boolean {
-  return run.options.bails === true && countUnreached(run) > 0;
+/** A run of picked tests, or one that --bail has cut short, does not know a lab's score. */
+export function knowsScore(run: Pick<Ending, 'options' | 'unreached'>): boolean {
+  const hasBailed = run.options.bails === true && countUnreached(run) > 0;
+  return !hasBailed && run.options.isSelection !== true;
 }
 
 function countUnreached({unreached}: Pick<Ending, 'unreached'>): number {
@@ -368,8 +369,8 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
     counts = [paint.bold(`${passed} passed, ${waiting} to go${later}`)];
   }
   const withoutVerdict = [...notRun, ...ending.unreached?.scenarios ?? [], ...postponed];
-  const earned = hasBailed(ending) ? [] : pointLines(results, withoutVerdict, plainTests);
-  const gains = hasBailed(ending) ? [] : stepGainLines([...results, ...withoutVerdict]);
+  const earned = knowsScore(ending) ? pointLines(results, withoutVerdict, plainTests) : [];
+  const gains = knowsScore(ending) ? stepGainLines([...results, ...withoutVerdict]) : [];
   const reasons = [...gains, ...courseCapLines(results)];
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.

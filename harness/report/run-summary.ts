@@ -31,11 +31,11 @@ export interface SummaryLine {
 
 /**
  * @param tests all tests of one lab or part, with those that did not run.
- * @param hasBailed is true if --bail has stopped the run, so that the lab's points are unknown.
+ * @param knowsScore is false if the run has left out tests that the lab's points depend on.
  */
 export function labLine(
   tests: readonly (ScenarioResult | NotRun)[], postponed: readonly NotRun[] = [],
-  {hasBailed}: {readonly hasBailed: boolean} = {hasBailed: false},
+  {knowsScore}: {readonly knowsScore: boolean} = {knowsScore: true},
 ): SummaryLine {
   const withVerdict = (verdict: Verdict): typeof tests =>
     tests.filter(test => 'verdict' in test && test.verdict === verdict);
@@ -47,7 +47,7 @@ export function labLine(
   }
   if (postponed.length > 0) text += `, ${postponed.length} postponed`;
   const pointsMax = pointsOf([...tests, ...postponed]);
-  if (tests[0]!.isHidden !== true && pointsMax > 0 && !hasBailed) {
+  if (tests[0]!.isHidden !== true && pointsMax > 0 && knowsScore) {
     const earned = roundPoints(pointsAtHome([...tests, ...postponed]));
     text += `   ${earned} of ${pointsMax} points`;
   }

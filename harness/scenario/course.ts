@@ -88,6 +88,11 @@ export function isCourseCopy(): boolean {
   return copySettings().role === 'student' && !isSelfStudy();
 }
 
+/** A course also grades hidden tests, so its copy says which points it shows. */
+export function describeHomePoints(): string {
+  return isCourseCopy() ? 'points on the public tests' : 'points';
+}
+
 /** @param points as its test states them. */
 export function pointsInCourse(
   {lab, name, points}: {readonly lab: number; readonly name: string; readonly points: number},

@@ -47,8 +47,7 @@ export function listStepGainsAtHome(
 }
 
 /**
- * Step points count only if all graded tests of the part were chosen. A run of one step shows the
- * points of that step's tests.
+ * Step points count only if all graded tests of the part were chosen.
  *
  * @param chosen has at least one test, and all are of the same lab or part.
  */

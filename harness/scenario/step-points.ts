@@ -24,20 +24,42 @@ export interface StepFloor {
   readonly steps: readonly number[];
 }
 
-/** Returns one floor per part. Tests without a step, or without points, play no role. */
+/** A step with graded tests, or several that count as one. */
+export interface StepScore {
+  readonly steps: readonly number[];
+  /** The points of its passed tests. */
+  readonly passed: number;
+  /** The points of all its tests. */
+  readonly all: number;
+  readonly earned: number;
+}
+
+/** Returns one floor per part. */
 export function listStepFloors(tests: readonly ScoredTest[]): readonly StepFloor[] {
-  const graded = tests.filter(({step, points}) => step !== undefined && points > 0);
-  return [...groupedBy(graded, test => test.part)].map(([part, ofPart]) => {
-    const steps = groupIntoSteps(ofPart);
-    const paid = steps.filter(step => paidShare(step) > 0);
-    const shares = paid.reduce((sum, step) => sum + paidShare(step), 0);
-    const whole = weigh(ofPart);
+  return [...groupedBy(tests.filter(countsForStep), test => test.part)].map(([part, ofPart]) => {
+    const scores = scoreSteps(ofPart);
     return {
       ...part !== undefined && {part},
-      points: whole.all * shares / steps.length - whole.passed,
-      steps: [...new Set(paid.flat().map(test => test.step!))],
+      points: scores.reduce((sum, {earned, passed}) => sum + earned - passed, 0),
+      steps: scores.filter(({earned}) => earned > 0).flatMap(({steps}) => steps),
     };
   });
+}
+
+/** @param tests are all of one lab or part. */
+export function scoreSteps(tests: readonly ScoredTest[]): readonly StepScore[] {
+  const graded = tests.filter(countsForStep);
+  const steps = groupIntoSteps(graded);
+  const worth = weigh(graded).all / steps.length;
+  return steps.map(step => ({
+    steps: [...new Set(step.map(test => test.step!))],
+    ...weigh(step),
+    earned: worth * paidShare(step),
+  }));
+}
+
+function countsForStep({step, points}: ScoredTest): boolean {
+  return step !== undefined && points > 0;
 }
 
 /** A step with a single test joins the next, because a constant may pass that test. */

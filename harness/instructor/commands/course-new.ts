@@ -35,7 +35,7 @@ import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
 import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs} from '../../scenario/labs';
-import {nameNumbers} from '../../scenario/step-point-words';
+import {nameNumbers} from '../handout/step-rule';
 import {copyFolder} from '../../system/copy-folder';
 import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
@@ -231,7 +231,7 @@ function policyFor(
 
 function notesOnStepPoints({stepPoints = []}: Policy): readonly string[] {
   if (stepPoints.length === 0) return [];
-  return [`In ${nameNumbers('lab', stepPoints)}, finished steps earn their share: see ` +
+  return [`In ${nameNumbers('lab', stepPoints)}, unfinished work can earn step points: see ` +
     '"stepPoints" in course.json.'];
 }
 

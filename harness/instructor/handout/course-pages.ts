@@ -11,13 +11,13 @@ import {capInWords, hasStepPoints, pointsInCourse} from '../../scenario/course';
 import type {Course, CourseLab, LeftOutTests} from '../../scenario/course';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
 import type {ScenarioDefinition} from '../../scenario/definition';
-import {folderOf} from '../../scenario/labs';
+import {folderOf, labNumbered} from '../../scenario/labs';
 import type {Lab, LabPart, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
-import {stepRuleInWords} from '../../scenario/step-point-words';
 import {counted, wrap} from '../../world/text-layout';
 import {testsInCopy} from './left-out-tests';
 import {POINTS_COLUMN} from './page-checks';
+import {nameNumbers, STEP_EXAMPLE, STEP_RULE} from './step-rule';
 
 /** This begins the sentence about a course's own tests. */
 export const COURSE_TESTS_SENTENCE = 'Your course adds';
@@ -59,8 +59,12 @@ export function withCourseCap(page: string, course: Course | undefined): string 
 export function withStepPoints(page: string, course: Course = {}): string {
   const labs = Object.keys(course).map(Number).filter(lab => hasStepPoints(lab, course));
   if (labs.length === 0) return page;
-  const rule = wrap(stepRuleInWords(labs), ITEM_WIDTH).join('\n');
-  return page.replace(/\n## The labs\n[^]*?\n(?=\n## |$)/, section => `${section}\n${rule}\n`);
+  const opening = `In ${nameNumbers('lab', labs)}, unfinished work can earn **step points**.`;
+  const hasParts = labs.some(lab => labNumbered(lab)?.parts !== undefined);
+  const aboutParts = hasParts ? ' Each part of a lab counts by itself.' : '';
+  const rule = wrap(`${opening} ${STEP_RULE}${aboutParts}`, ITEM_WIDTH).join('\n');
+  return page.replace(/\n## The labs\n[^]*?\n(?=\n## |$)/,
+    section => `${section}\n${rule}\n\n${STEP_EXAMPLE}\n`);
 }
 
 /** A lab's page, or the page of one of its parts. */

@@ -45,7 +45,7 @@ export function changesOfLab(lab: Lab, difference: CourseDifference): readonly s
     ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
       : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
     ...before?.hasStepPoints === now?.hasStepPoints ? [] : [now?.hasStepPoints
-      ? 'now has step points, so finished steps earn their share' : 'has no step points any more'],
+      ? 'now has step points, which HANDOUT.md explains' : 'has no step points any more'],
     ...newVersions(now, before),
   ].map(change => `Lab ${lab.number} ${change}.`);
 }

@@ -74,16 +74,19 @@ describe('the same work, with no policy,', () => {
     return JSON.parse(fs.readFileSync(at('one.json'), 'utf8')) as Grade;
   }
 
+  function runInCopy(copy: string, ...words: readonly string[]): string {
+    return spawnSync(process.execPath, [at(copy, 'harness/cli/flotilla.js'), ...words],
+      {cwd: at(copy), encoding: 'utf8'}).stdout;
+  }
+
   function testInCopy(copy: string): readonly number[] {
     fs.symlinkSync(path.join(root, 'node_modules'), at(copy, 'node_modules'), 'junction');
-    const inCopy = (...words: readonly string[]): string => spawnSync(process.execPath,
-      [at(copy, 'harness/cli/flotilla.js'), ...words], {cwd: at(copy), encoding: 'utf8'}).stdout;
     // The short way postpones some tests.
-    inCopy('status', '--way', 'full');
+    runInCopy(copy, 'status', '--way', 'full');
     // Lab 1 comes last, because a run of lab 4 tests it again, with the correct log.
     return WORKS.toReversed().map(work => {
       writeWork(work, at(copy, 'skeleton'));
-      return Number(/^([\d.]+) of \d+ points/m.exec(inCopy('test', work.lab))?.[1]);
+      return Number(/^([\d.]+) of \d+ points/m.exec(runInCopy(copy, 'test', work.lab))?.[1]);
     }).toReversed();
   }
 
@@ -131,11 +134,16 @@ describe('the same work, with no policy,', () => {
   it('has the same rules in a copy from handout', () => {
     run('handout', '--out', 'class-copy', '--labs', '1-4', '--no-proof');
     expect(testInCopy('class-copy')).to.deep.equal(AT_HOME);
+    expect(runInCopy('class-copy', 'status')).to.match(/ of 40 points on the public tests in /);
+    expect(runInCopy('class-copy', 'test', '1')).to.include('5.6 of 8 points on the public tests');
   });
 
   it('has them in a copy from learn', () => {
     run('learn', 'own-copy', '--no-install');
     expect(testInCopy('own-copy')).to.deep.equal(AT_HOME);
+    expect(runInCopy('own-copy', 'status')).to.include(' of 100 points in your last runs');
+    expect(runInCopy('own-copy', 'test', '4', '--step', '2'))
+      .to.match(/\n\d+ passed, \d+ failed\n$/).and.not.match(/of [\d.]+ points/);
   });
 
   it('has them in the site\'s copy, and on its pages', async () => {

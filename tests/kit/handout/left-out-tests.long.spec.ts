@@ -47,7 +47,7 @@ describe('lab 13 in a course without lab 7', () => {
       const copy = solvedCopy(labs);
       const {code, output} = await runFlotilla(copy, ['test', '13', '--verbose']);
       expect(code, output).to.equal(0);
-      expect(output).to.match(/^Lab 13b .* 9 +of +9\n14 of 14 points$/m);
+      expect(output).to.match(/^Lab 13b .* 9 +of +9\n14 of 14 points on the public tests$/m);
       expect(output.includes('members in snapshots')).to.equal(labs === '13');
       expect((await runFlotilla(copy, ['status'])).output).to.match(/Lab 13b .* 9 of 9 points/);
     });

@@ -14,6 +14,8 @@ import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {unitsOf} from '../../../harness/progress/units';
 import {hasStepPoints} from '../../../harness/scenario/course';
 import type {CopySettings, Course} from '../../../harness/scenario/course';
+import {roundPoints, scorePart} from '../../../harness/scenario/points';
+import {scoreSteps} from '../../../harness/scenario/step-points';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeScratchFolder} from '../submission/scratch-folder';
 
@@ -41,12 +43,28 @@ describe('the step points of a copy', () => {
   it('are those of the policy, and its handout explains them', () => {
     const choice = {...plain, course: courseWith([4, 5])};
     expect(listStepLabs(choice)).to.deep.equal([4]);
-    expect(handoutPage(choice)).to.include('In lab 4, each step with graded tests');
+    expect(handoutPage(choice)).to.include('In lab 4, unfinished work can earn');
   });
 
   it('are on without a policy, as is the cap, and the handout explains both', () => {
     expect(listStepLabs(plain)).to.deep.equal([3, 4]);
-    expect(handoutPage(plain)).to.include('In labs 3 and 4, each step').and.include('70 %');
+    expect(handoutPage(plain)).to.include('In labs 3 and 4, unfinished').and.include('70 %');
+  });
+
+  it('have an example in the handout, whose numbers follow the rule', () => {
+    const page = handoutPage(plain);
+    const rows = [...page.matchAll(/^\| (\d) \| ([\d.]+) \| ([\d.]+) \| \d+ % \| (\d) \|$/gm)]
+      .map(([, ...cells]) => cells.map(Number) as [number, number, number, number]);
+    const tests = rows.flatMap(([step, passed, all]) => {
+      const ofPassed = {step, points: passed / 2, verdict: 'passed'};
+      const ofFailed = {step, points: (all - passed) / 2};
+      return [ofPassed, ofPassed, ofFailed, ofFailed];
+    });
+    expect(scoreSteps(tests).map(({earned}) => roundPoints(earned)))
+      .to.have.length(4).and.deep.equal(rows.map(row => row[3]));
+    const {earned, stepGains} = scorePart(tests, {});
+    expect(page.replaceAll('\n', ' ')).to.include(`your score is ${roundPoints(earned)} of 8, ` +
+      `and it includes ${roundPoints(stepGains[0]!.points)} step points`);
   });
 
   it('come with later labs, and make no course of the copy', () => {
@@ -85,7 +103,7 @@ describe('the step points of a copy', () => {
   });
 
   it('are on for a learner, whose copy is still no course after an update', () => {
-    expect(handoutPage(alone)).to.include('In labs 3 and 4, each step with graded tests');
+    expect(handoutPage(alone)).to.include('In labs 3 and 4, unfinished work can earn');
     const updated = update(studentPackage(alone, []), {has: [1, 3, 4]});
     expect(updated.isSelfStudy).to.equal(true);
     expect(listStepLabs(updated)).to.deep.equal([3, 4]);
@@ -101,7 +119,7 @@ describe('the step points of a copy', () => {
     const notes = (before: Course, now: Course): readonly string[] =>
       changesOfLab(plain.labs[1]!, {before, now, changed: []});
     expect(notes(courseWith([]), courseWith([3])))
-      .to.deep.equal(['Lab 3 now has step points, so finished steps earn their share.']);
+      .to.deep.equal(['Lab 3 now has step points, which HANDOUT.md explains.']);
     expect(notes(courseWith([3]), courseWith([])))
       .to.deep.equal(['Lab 3 has no step points any more.']);
   });

@@ -109,7 +109,7 @@ describe('step points', () => {
     expect(earned).to.equal(5);
     expect(stepGains[0]!.kept).to.be.closeTo(1, 1e-9);
     expect(stepGainInWords(3, stepGains[0]!))
-      .to.equal('Step points add 6 to lab 3 before the cap, for step 2.');
+      .to.equal('The score of lab 3 includes 1 step point (6 before the cap).');
   });
 });
 
@@ -121,7 +121,7 @@ describe('step points in lab 4, after two of its four steps', () => {
   it('have the same reason after a run and in the status', () => {
     const results = runAtHome(lab, passes);
     const reason = stepGainInWords(4, listStepGainsAtHome(results, course())[0]!);
-    expect(reason).to.match(/^Step points add 3\.\d+ to lab 4, for steps 2 and 3\.$/);
+    expect(reason).to.match(/^The score of lab 4 includes 3\.\d+ step points\.$/);
     const look = chooseLook({plain: true, terminal: false}, {});
     expect(overviewLines(listStandings(lab, results), look).join('\n'))
       .to.include('5 of 10 points').and.include(reason);

@@ -60,6 +60,16 @@ describe('the points of a report', () => {
     expect(text).to.include(`of ${pointsOf([test])} points`);
   });
 
+  it('are left out of a step\'s run, which keeps its last line', () => {
+    for (const isSummary of [false, true]) {
+      expect(printed(report => {
+        lab4(report);
+        report.end();
+      }, {isSelection: true, isSummary})).to.match(/\n2 passed, 1 failed\n$/)
+        .and.not.match(/of [\d.]+ points/);
+    }
+  });
+
   it('explain why they are full although a test has failed', () => {
     const printFailureWorth = (points: number): string => printed(report => {
       report.result(passed({points: 2}));

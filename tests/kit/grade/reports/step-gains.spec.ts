@@ -46,7 +46,7 @@ const TWO_STEPS: Results = {c1: UNWRITTEN, c2: UNWRITTEN, d1: UNWRITTEN, d2: UNW
 const UNFINISHED: Results = {...TWO_STEPS, h1: UNWRITTEN, h2: UNWRITTEN};
 /** The tests earn 6.75 and the steps add 1.25, of which the cap leaves 0.25. */
 const CAPPED: Results = {d2: UNSAFE};
-const REASON = 'Step points add 3 to lab 3, for steps 2 and 3.';
+const REASON = 'The score of lab 3 includes 3 step points.';
 
 /** A test passes unless it has a result. */
 function listTests(results: Results, part?: string): readonly ScenarioFound[] {
@@ -85,7 +85,7 @@ describe('step points in reports', () => {
 
   it('are followed by the cap that they mention, in a group\'s text too', () => {
     expect(summarizeSharedPart(lab3(CAPPED)))
-      .to.match(/add 1.25 to lab 3 before the cap.*\n\nLab 3 earns at most 7 points/);
+      .to.match(/0.25 step points \(1.25 before the cap\).*\n\nLab 3 earns at most 7 points/);
   });
 
   it('have one line on the student\'s page, and on the class page', () => {
@@ -95,9 +95,7 @@ describe('step points in reports', () => {
 
   it('are a row of the page\'s arithmetic, before the cap', () => {
     expect(pageText(grade, 'feedback/kim.html'))
-      .to.include('4 of 10 tests passed 1 Step points +3 Lab 3 4 of 10')
-      .and.include('each step with graded tests is worth an equal share')
-      .and.include('The public tests have 8 of this lab\'s points.');
+      .to.include('4 of 10 tests passed 1 Step points +3 Lab 3 4 of 10');
     expect(pageText(lab3(CAPPED), 'feedback/kim.html'))
       .to.include('passed 6.75 Step points +1.25 The limit for code that can lose data −1 Lab 3 7')
       .and.include('The tests and the step points would give 8.');
@@ -123,6 +121,42 @@ describe('step points in reports', () => {
     expect(junitOf([grade], {isWhole: false}))
       .to.include('<testsuites name="Flotilla" tests="11"')
       .and.include(`<testcase name="${REASON}"`);
+  });
+});
+
+describe('the table of steps on a student\'s page', () => {
+  const pageOf = (grade: Grade): string => pageText(grade, 'feedback/kim.html');
+
+  it('has the passed and possible points of each step, and what it has earned', () => {
+    const scenarios = [
+      ...listTests({...UNFINISHED, c1: PASSED, d1: {...FAILED, weight: 3}}),
+      foundScenario({name: 'c3', step: 4, weight: 0.25}),
+    ];
+    expect(pageOf(gradeOf(foundLab(3, 10, {weights: {public: 8, hidden: 2}, scenarios}))))
+      .to.include('Each step with graded tests is worth an equal share')
+      .and.include('have 8 points in 4 steps, so each step is worth 2.')
+      .and.include('2 0.5 0.5 100 % 2 3 0.5 0.5 100 % 2 4 0.5 0.75 66.67 % 0.6667 5 0 6.25 0 % 0')
+      .and.include('All 1.5 8 4.6667').and.include('The difference is the step points: 3.17.')
+      .and.include('Step points +3.17').and.include('a claim (step 5)');
+  });
+
+  it('has one row for joined steps, and comes once per unfinished part', () => {
+    const scenarios = [...listTests({}, 'a'), ...listTests({...UNFINISHED, a2: {step: 3}}, 'b')];
+    const found = foundLab(7, 20,
+      {pointsMost: 20, weights: {public: 16, hidden: 4}, isByPart: true, scenarios});
+    expect(pageOf(gradeOf(found))).to.include('of part 7b have 8 points in 3 steps')
+      .and.include('2 and 3 1 1 100 % 2.6667').and.not.include('tests of part 7a');
+  });
+
+  it('shows why there are no step points', () => {
+    expect(pageOf(lab3({...UNFINISHED, a1: FAILED, b1: FAILED})))
+      .to.include('2 0.25 0.5 50 % 0').and.include('so there are no step points');
+  });
+
+  it('is the same, whatever the tests that are not shown have found', () => {
+    const unseen = {h1: 'hidden', h2: 'hidden'} as const;
+    expect(pageOf(lab3({...TWO_STEPS, h1: UNSAFE}, unseen)))
+      .to.include('All 1 8 4').and.equal(pageOf(lab3(TWO_STEPS, unseen)));
   });
 });
 
@@ -156,7 +190,7 @@ describe('step points beside tests that are not shown', () => {
     const grade = lab3(UNFINISHED, {a1: 'hidden'});
     expect(feedbackOf(grade).total).to.equal(0.75);
     expect(pageText(grade, 'feedback/kim.html'))
-      .to.include('lack any step points').and.not.include('Step points add');
+      .to.include('lack any step points').and.not.match(/includes 3|each step|\(step \d/i);
     expect(gradescopeResults(lab3(UNFINISHED, {a1: 'after_due_date'})).tests.at(-1))
       .to.include({score: 3, visibility: 'after_due_date'});
   });

@@ -5,7 +5,6 @@
  * below 0. Whatever else than a test has moved the points is also told outside the fold.
  * Read next: total-tab.ts, which adds up the labs.
  */
-import {stepRuleInWords} from '../../../../scenario/step-point-words';
 import {roundPoints, settledPoints, sumOf} from '../../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../../points/grade';
 import {datesInWords, daysInWords} from '../../../points/lateness';
@@ -15,6 +14,7 @@ import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
 import {folded} from '../page';
 import {staffNote} from '../prose';
+import {stepTables} from './step-tables';
 
 export function pointNotes(grade: Grade, lab: LabGrade): Content {
   const late = findLateness(grade, lab);
@@ -49,15 +49,8 @@ export function labArithmetic(grade: Grade, lab: LabGrade): Content {
   const settled = settledPoints(grade, lab.lab) ?? points;
   const result = `${pointsText(settled)} of ${pointsText(pointsMost)}`;
   return folded('How these points were calculated', html`<table class="sums"><tbody>${rows}</tbody>
-<tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${stepRule(lab)}
+<tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${stepTables(lab)}
 ${earlierLabsInWords(lab)}`);
-}
-
-function stepRule({lab, stepGains = [], scenarios}: LabGrade): Content {
-  if (stepGains.length === 0) return NOTHING;
-  const publicPoints = sumOf(scenarios.filter(test => !test.isHidden), 'pointsMost');
-  return html`<p>${stepRuleInWords([lab])} The public tests have ${pointsText(publicPoints)} of
-this lab's points.</p>`;
 }
 
 export function sumRow(name: Content, points: string): Content {

@@ -67,6 +67,7 @@ function titleList(tests: readonly ScenarioGrade[], summary: Content): Content {
     test.seedsRun > 1 ? `, ${test.seedsRun} seeds` : ''}</li>\n`)}</ul>`);
 }
 
-function titleOf({section, title, isHidden}: ScenarioGrade): string {
-  return `${section} ${brief(title, 300)}${isHidden ? ' (hidden test)' : ''}`;
+function titleOf({section, title, isHidden, step}: ScenarioGrade): string {
+  const ofStep = step === undefined ? '' : ` (step ${step})`;
+  return `${section} ${brief(title, 300)}${isHidden ? ' (hidden test)' : ofStep}`;
 }
