@@ -5,7 +5,6 @@
  * Read next: all-alternatives.ts.
  */
 import type {Edit} from '../mutants/edited-text';
-import {EDITED_KV} from './edited-kv';
 
 export interface EditedAlternative {
   /** The place where its other files would be, which names it and its lab. */
@@ -160,39 +159,6 @@ function keepFrom({state: {log}}: RaftServer, index: number): void {
     },
   },
   {
-    folder: '7-kv/b-retains-and-replies',
-    design: 'It follows Figure 13 to the letter. With the snapshot\'s last entry in its log, a ' +
-      'follower keeps the log as it is, replies, and learns from the next AppendEntries what is ' +
-      'committed. It ignores a snapshot of an earlier term.',
-    edits: {
-      'compaction.ts': [
-        ['{term: state.currentTerm, lastIncludedIndex: 0}', 'undefined'],
-        [`  if (lastIncludedIndex > state.commitIndex) {
-    if (state.log.termAt(lastIncludedIndex) === lastIncludedTerm) {
-      state.log.discardThrough(lastIncludedIndex);
-    } else {
-`, `  const isHeld = state.log.termAt(lastIncludedIndex) === lastIncludedTerm;
-  if (!isHeld && lastIncludedIndex > state.commitIndex) {
-`],
-        ['    }\n', ''],
-      ],
-    },
-  },
-  {
-    folder: '7-kv/b-takes-any-later-one',
-    design: 'Any snapshot later than its own is of use, even if its entries were applied long ' +
-      'ago, since the log can begin behind it. Nothing goes back.',
-    edits: {
-      'compaction.ts': [
-        ['> state.commitIndex', '> (state.snapshot?.lastIncludedIndex ?? 0)'],
-        ['    state.commitIndex = state.lastApplied = lastIncludedIndex;\n',
-          `    state.commitIndex = Math.max(state.commitIndex, lastIncludedIndex);
-    state.lastApplied = Math.max(state.lastApplied, lastIncludedIndex);
-`],
-      ],
-    },
-  },
-  {
     folder: '7-kv/c-saves-later',
     design: 'Its service hands a snapshot over 20 ms after it took it, like one that writes or ' +
       'compresses it elsewhere.',
@@ -218,7 +184,6 @@ const LATER_MS = 20;
       ],
     },
   },
-  ...EDITED_KV,
   {
     folder: '9-paxos/counts-up',
     design: 'It counts rounds, keeps only the best proposal that it is told of, and repeats its ' +
@@ -376,16 +341,6 @@ function promise({state, disk}: PaxosServer, ballot: Ballot): void {
   disk.append({promised: ballot, accepted: state.accepted});
   disk.sync();
 `, '  return 1 + Math.random() * Math.min(200 * attempt ** 2, 50_000);\n'],
-      ],
-    },
-  },
-  {
-    folder: '13-members/learner-may-stand',
-    design: 'Any server stands until it knows that its configuration is committed, even a learner.',
-    edits: {
-      'members/configuration.ts': [
-        [`  const wasVoter = configurationAt(server, index - 1).voters.includes(server.self);
-  return wasVoter && `, '  return '],
       ],
     },
   },

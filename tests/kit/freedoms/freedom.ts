@@ -17,15 +17,13 @@ export interface Freedom {
   readonly edits: Readonly<Record<string, readonly Edit[]>>;
   /** The alternative that is changed, such as '6-timing/ticker', if it is not the reference. */
   readonly of?: string;
-  /** Another freedom, which makes no difference beside this one: they run apart. */
-  readonly hides?: string;
+  /** Other freedoms, which make no difference beside this one: they run apart. */
+  readonly hides?: readonly string[];
   /** Another freedom that a server cannot take beside this one, and the sentence that says so. */
   readonly excludes?: Sentence & {readonly id: string};
-  /** The first lab in which it changes anything, if it also edits files of earlier labs. */
-  readonly firstLab?: number;
   /** A later lab that replaces this design, and tells the student to take it out. */
   readonly takenOutIn?: number;
-  /** The sentence that students read which allows it, if there is one. */
+  /** The sentence that students read which allows it, unless offers.ts has it. */
   readonly allowedBy?: Sentence;
   /** The sentence that forbids it after all: only then may it lose points. */
   readonly forbiddenBy?: Sentence;

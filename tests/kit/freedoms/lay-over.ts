@@ -19,6 +19,9 @@ import {freedoms as globalSnapshots} from './global-snapshots';
 import {freedoms as mapReduce} from './mapreduce';
 import {freedoms as memberChanges} from './member-changes';
 import {freedoms as memberQuorums} from './member-quorums';
+import {freedoms as offeredRules} from './offered-rules';
+import {freedoms as offeredService} from './offered-service';
+import {freedoms as offeredTiming} from './offered-timing';
 import {freedoms as paxos} from './paxos';
 import {freedoms as rules} from './rules';
 import {freedoms as service} from './service';
@@ -31,14 +34,14 @@ const reference = path.join(root, 'reference');
 export function allFreedoms(): readonly Freedom[] {
   return [
     ...rules, ...timing, ...service, ...states, ...globalSnapshots, ...paxos, ...mapReduce,
-    ...shards, ...memberQuorums, ...memberChanges,
+    ...shards, ...memberQuorums, ...memberChanges, ...offeredRules, ...offeredTiming,
+    ...offeredService,
   ];
 }
 
 /** Whether a lab runs one of the files that a variant changes. */
-export function isFor(lab: Lab, {of = '', firstLab = 0, takenOutIn, edits}: Freedom): boolean {
+export function isFor(lab: Lab, {takenOutIn, edits}: Freedom): boolean {
   if (lab.number === takenOutIn) return false;
-  if (lab.number < Math.max(firstLab, Number.parseInt(`0${of}`, 10))) return false;
   const {labs: needed, mayUse = []} = needsOf(lab.number);
   const labs = [lab.number, ...needed, ...mayUse];
   return allLabs().filter(({number}) => labs.includes(number))
@@ -112,7 +115,7 @@ class Group {
 }
 
 function keepsOut({hides, excludes}: Freedom, {id}: Freedom): boolean {
-  return hides === id || excludes?.id === id;
+  return hides?.includes(id) === true || excludes?.id === id;
 }
 
 function edit(texts: Map<string, string>, {id, edits, of}: Freedom): void {

@@ -31,7 +31,6 @@ export const freedoms: readonly Freedom[] = [
   },
   {
     id: 'start-counts-as-heard', change: 'a server refuses trials for a timeout after it starts',
-    allowedBy: {page: 'labs/13-members/README.md', says: 'may also count its start as'},
     edits: {[PRE_VOTE]: [['leaderHeardAtMs = -Infinity', 'leaderHeardAtMs = Date.now()']]},
   },
   {

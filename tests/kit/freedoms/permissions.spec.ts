@@ -5,7 +5,8 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {allFreedoms} from './lay-over';
-import {offersOn, permissionsOn, stands} from './pages';
+import {BULLETS_BY_PAGE} from './offers';
+import {bulletsOn, offersOn, permissionsOn, stands} from './pages';
 import {permissions} from './permissions';
 import {isOfOwnLab} from '../shipped-labs';
 
@@ -34,6 +35,13 @@ describe('what students may do', () => {
     const offers = [...CORE_PAGES, ...CORE_FILES].flatMap(offersOn);
     const untried = offers.filter(offer => !allowed.some(({says}) => offer.includes(says)));
     expect(untried).to.deep.equal([]);
+  });
+
+  it('includes each bullet of "What the tests allow", as it is worded today', () => {
+    for (const page of new Set([...PAGES, ...Object.keys(BULLETS_BY_PAGE)])) {
+      const listed = (BULLETS_BY_PAGE[page] ?? []).map(([, text]) => text);
+      expect(listed, `the bullets of ${page} in offers.ts`).to.deep.equal(bulletsOn(page));
+    }
   });
 
   it('stands where it is said to stand, and so does what they may not do', () => {

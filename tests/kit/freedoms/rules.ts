@@ -6,7 +6,6 @@
 import type {Freedom} from './freedom';
 
 const REPLICATION_RULES = 'labs/3-replication/README.md';
-const ELECTION_RULES = 'labs/5-election/README.md';
 
 export const freedoms: readonly Freedom[] = [
   {
@@ -42,7 +41,6 @@ export const freedoms: readonly Freedom[] = [
       `    const heldBack = this.happens(this.reordering.reorderProbability);
     const delayMs = this.drawFrom(this.delay);`,
     ]]},
-    allowedBy: {page: 'labs/2-network/README.md', says: 'You may draw random numbers in any order'},
   },
   {
     id: 'draws-more', change: 'a network draws twice for each question, and takes the second',
@@ -50,11 +48,10 @@ export const freedoms: readonly Freedom[] = [
       '    return this.options.random() < probability;',
       '    this.options.random();\n    return this.options.random() < probability;',
     ]]},
-    allowedBy: {page: 'labs/2-network/README.md', says: 'You may draw random numbers in any order'},
   },
   {
     id: 'refuses-without-hint', change: 'a refusal of AppendEntries carries no hint',
-    hides: 'term-from-the-end',
+    hides: ['term-from-the-end'],
     edits: {'replication.ts': [[
       `  const conflictTerm = state.log.termAt(prevLogIndex);
   if (conflictTerm === undefined) {
@@ -62,7 +59,6 @@ export const freedoms: readonly Freedom[] = [
   }`, `  if (state.log.lastIndex >= 0) return {term, success: false, prevLogIndex};
   const conflictTerm = state.log.termAt(prevLogIndex);`,
     ]]},
-    allowedBy: {page: REPLICATION_RULES, says: 'The tests also pass if you never send them'},
   },
   {
     id: 'ignores-earlier-terms', change: 'a request of an earlier term gets no answer',
@@ -80,9 +76,6 @@ export const freedoms: readonly Freedom[] = [
         'if (term < state.currentTerm) return {term: state.currentTerm, lastIncludedIndex: 0};',
         'if (term < state.currentTerm) return undefined;',
       ]],
-    },
-    allowedBy: {
-      page: ELECTION_RULES, says: 'You may refuse a request of an earlier term, or ignore it.',
     },
   },
   {
@@ -143,7 +136,6 @@ export const freedoms: readonly Freedom[] = [
         '  if (servers.length === 1)',
       ]],
     },
-    allowedBy: {page: ELECTION_RULES, says: 'You may reset it twice in a row.'},
   },
   {
     id: 'fields-in-another-order', change: 'messages have their fields in another order',

@@ -4,10 +4,10 @@
  * Read next: lay-over.ts.
  */
 import type {Freedom} from './freedom';
+import {confirmDiscarded} from './offered-service';
 
 const PERSISTENCE_RULES = 'labs/7-kv/a-persistence.md';
 const SERVICE_RULES = 'labs/7-kv/c-service.md';
-const RUNTIME_RULES = 'labs/7-kv/d-runtime.md';
 
 export const freedoms: readonly Freedom[] = [
   {
@@ -20,9 +20,6 @@ export const freedoms: readonly Freedom[] = [
       ['if (vote || log !== undefined) this.disk.sync();',
         'if (log !== undefined) this.disk.sync();'],
     ]},
-    allowedBy: {
-      page: PERSISTENCE_RULES, says: 'A server may sync at most three times for an input',
-    },
   },
   {
     id: 'leader-syncs-first', change: 'a leader syncs its own entries before it sends them, too',
@@ -30,7 +27,6 @@ export const freedoms: readonly Freedom[] = [
       '    if (this.areOwnEntries(changes)) return ' +
         'this.saveWhileTheyTravel(changes, outgoing, send);\n', '',
     ]]},
-    allowedBy: {page: PERSISTENCE_RULES, says: 'A leader may send its own new entries first or'},
   },
   {
     id: 'last-receiver-first', change: 'messages to the last server leave first',
@@ -44,11 +40,18 @@ export const freedoms: readonly Freedom[] = [
     allowedBy: {page: PERSISTENCE_RULES, says: 'Each server gets its messages in order.'},
   },
   {
+    id: 'confirms-what-is-discarded',
+    change: 'as in etcd, a request that begins inside a snapshot adds no entries',
+    edits: {'replication.ts': [
+      confirmDiscarded('Math.min(prevLogIndex + entries.length, state.log.lastIncludedIndex)'),
+    ]},
+  },
+  {
     id: 'answers-late', change: 'a client is answered up to 3 ms later',
     edits: {'kv-server.ts': [[
       'handleRequest(request: KvCommand, respond: (answer: KvAnswer) => void): void {',
       `handleRequest(request: KvCommand, given: (answer: KvAnswer) => void): void {
-    const respond = (answer: KvAnswer): void => {
+    let respond = (answer: KvAnswer): void => {
       setTimeout(given, Math.floor(Math.random() * 4), answer);
     };`,
     ]]},
@@ -104,11 +107,6 @@ export const freedoms: readonly Freedom[] = [
     },
   },
   {
-    id: 'follows-one-hint', change: 'after one hint, a client pauses and asks the next server',
-    edits: {'kv-client.ts': [['hintsFollowed < this.side.servers.length', 'hintsFollowed < 1']]},
-    allowedBy: {page: SERVICE_RULES, says: 'a client may ignore `leaderHint` and wait'},
-  },
-  {
     id: 'late-copies-get-the-last-outcome', change: 'a late copy is not answered with null',
     edits: {'kv-store.ts': [[
       'session.serial === last.serial ? last.outcome : null', 'last.outcome',
@@ -121,7 +119,6 @@ export const freedoms: readonly Freedom[] = [
       'case \'rewrite\':',
       'case \'rewrite\':\n          await this.sync();\n          if (this.isOver) return;',
     ]]},
-    allowedBy: {page: RUNTIME_RULES, says: 'you need not sync first'},
   },
   {
     id: 'holds-all-of-a-batch', change: 'messages and answers leave only at the end of a batch',
@@ -133,6 +130,5 @@ export const freedoms: readonly Freedom[] = [
       ['this.parts.disk.sync());',
         'this.parts.disk.sync());\n    for (const held of this.held.splice(0)) this.letOut(held);'],
     ]},
-    allowedBy: {page: RUNTIME_RULES, says: 'or after the sync at the end of the batch'},
   },
 ];

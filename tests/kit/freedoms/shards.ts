@@ -129,7 +129,7 @@ export const freedoms: readonly Freedom[] = [
       'shard, command);', 'shard, operation.op !== \'get\' ? command\n' +
       '        : {session: {clientId: side.id, serial: ++this.serial}, operation});',
     ]]},
-    allowedBy: READS_AGAIN, hides: 'reads-again',
+    allowedBy: READS_AGAIN, hides: ['reads-again'],
   },
   {
     id: 'reads-again', change: 'a group answers a repeated get with the current value',
@@ -138,7 +138,7 @@ export const freedoms: readonly Freedom[] = [
       '  if (session === null || operation.op === \'get\') return',
     ]]},
     allowedBy: {page: PAGE, says: 'a group may answer a repeated one with the current value'},
-    hides: 'get-without-session',
+    hides: ['get-without-session'],
   },
   {
     id: 'constants-in-the-module', change: 'a group keeps what startGroup was told in a variable',

@@ -7,7 +7,7 @@ import type {Freedom} from './freedom';
 
 const RULES = 'labs/6-timing/README.md';
 
-const ANSWERS_OLD_LEADERS = {
+export const ANSWERS_OLD_LEADERS = {
   id: 'ignores-earlier-terms', page: RULES,
   says: 'must also answer an AppendEntries of an earlier term with a refusal',
 };
@@ -30,7 +30,6 @@ export const freedoms: readonly Freedom[] = [
       }
 `],
     ]},
-    allowedBy: {page: RULES, says: 'You may use one timer per deadline, or a ticker'},
   },
   {
     id: 'beats-then-steps-down', of: '6-timing/hears-its-leader', takenOutIn: 13,
@@ -53,11 +52,10 @@ export const freedoms: readonly Freedom[] = [
     }
 `],
     ]},
-    allowedBy: {page: RULES, says: 'does not hear from a majority must step down'},
     excludes: ANSWERS_OLD_LEADERS,
   },
   {
-    id: 'deaf-beside-a-leader', firstLab: 6, takenOutIn: 13,
+    id: 'deaf-beside-a-leader', takenOutIn: 13,
     change: 'a server ignores candidates for T after any message of a leader, and as a leader',
     edits: {
       'election.ts': [
@@ -98,16 +96,14 @@ import {becomeFollower} from '#solution/terms';
 `],
       ],
     },
-    allowedBy: {page: RULES, says: 'A server may refuse its vote while it hears a leader'},
     excludes: ANSWERS_OLD_LEADERS,
   },
   {
-    id: 'stands-late', change: 'the election timer runs out up to 20 ms late',
+    id: 'stands-late', change: 'the election timer runs out 20 ms late',
     edits: {'timing.ts': [[
       'setTimeout(() => this.onElectionTimeout(), timeoutMs);',
-      'setTimeout(() => this.onElectionTimeout(), timeoutMs + Math.floor(Math.random() * 20));',
+      'setTimeout(() => this.onElectionTimeout(), timeoutMs + 20);',
     ]]},
-    allowedBy: {page: RULES, says: 'A server may start an election 20 ms late, but never early.'},
   },
   {
     id: 'timeouts-with-fractions', change: 'timeouts are drawn from [T, 2T), with fractions',
@@ -119,7 +115,7 @@ import {becomeFollower} from '#solution/terms';
   {
     id: 'heartbeats-out-of-step', change: 'each follower has heartbeats at moments of its own',
     // Its beats do not pass the place where that leader steps down.
-    hides: 'deaf-beside-a-leader',
+    hides: ['deaf-beside-a-leader'],
     edits: {'timing.ts': [
       ['private heartbeatTimer: ReturnType<typeof setInterval> | undefined;',
         'private beats: ReturnType<typeof setTimeout>[] = [];'],
@@ -152,10 +148,6 @@ import {becomeFollower} from '#solution/terms';
       }, this.server.settings.heartbeatIntervalMs * (0.7 + 0.4 * Math.random()));
     };
     beat();`]]},
-    allowedBy: {
-      page: RULES, says: 'A leader sends AppendEntries to each follower at least every 1.5 ' +
-        'intervals.',
-    },
   },
   {
     id: 'followers-in-another-order', change: 'the leader sends to the last follower first',
@@ -208,13 +200,12 @@ import {becomeFollower} from '#solution/terms';
     ]},
     forbiddenBy: {
       page: RULES,
-      says: 'On average, it sends each follower at most three requests in two intervals.',
+      says: 'On average, it sends each follower at most five requests in four intervals.',
     },
   },
   {
     id: 'asks-once', change: 'a candidate asks each server once in a term',
     edits: {'timing.ts': [['    this.askAgain(this.server.state.currentTerm);\n', '']]},
-    allowedBy: {page: RULES, says: 'A candidate may ask again for a vote that it has not received'},
   },
   {
     id: 'asks-every-heartbeat', change: 'a candidate asks again with every heartbeat interval',
@@ -249,10 +240,6 @@ import {becomeFollower} from '#solution/terms';
     for (const {allow} of waiting) allow(false);
     for (const goOn of this.early.splice(0)) goOn();`],
     ]},
-    allowedBy: {
-      page: RULES,
-      says: 'A leader may start to find out what is committed within 5 ms of its election',
-    },
   },
   {
     id: 'two-no-ops', change: 'a new leader appends two entries that do nothing',
@@ -299,9 +286,6 @@ import {becomeFollower} from '#solution/terms';
     }
     this.confirming = this.queued;`],
     ]},
-    allowedBy: {
-      page: RULES, says: 'In a network without faults, a read is answered within 3 intervals.',
-    },
   },
   {
     id: 'another-year', change: 'the clock shows a day three years later',

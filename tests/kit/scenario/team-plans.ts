@@ -80,7 +80,7 @@ export function planScenarios(
     .filter(({definition, isWhole}) => isWhole || forEveryTeam.includes(definition));
 }
 
-function isSlow(definition: ScenarioDefinition): boolean {
+export function isSlow(definition: ScenarioDefinition): boolean {
   const {lab, section, group, name} = definition;
   return isRandom(definition) || section === 'Go labs' || SLOW_GROUPS.test(group) ||
     SLOW_NAMES_BY_LAB[lab]?.includes(name) === true;

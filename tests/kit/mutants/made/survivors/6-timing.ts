@@ -180,7 +180,7 @@ export const groups: readonly Group[] = [
     because: 'Each round is followed by one that nobody waits for.',
     sentence: {
       file: 'labs/6-timing/README.md',
-      text: 'On average, it sends each follower at most three requests in two intervals.',
+      text: 'On average, it sends each follower at most five requests in four intervals.',
     },
     survivors: {
       'Reads.concludeRound': [

@@ -265,7 +265,7 @@ export const groups: readonly Group[] = [
     because: 'The next snapshot comes sooner or later, and knows the size again.',
     sentence: {
       file: 'labs/7-kv/c-service.md',
-      text: 'Snapshots keep what is stored below eight times `snapshotBytes`.',
+      text: 'the limit may be anywhere from `snapshotBytes` to twice as much',
     },
     survivors: {
       'KvServer.restore': [
