@@ -2,7 +2,7 @@
  * Words step points, so that a student reads the same at home and in the feedback.
  *
  * Promises: pure.
- * Read next: step-points.ts; instructor/handout/step-rule.ts, which explains them.
+ * Read next: step-points.ts; step-rule-words.ts, which explains them.
  */
 import {roundPoints} from './points';
 import type {StepGain} from './points';

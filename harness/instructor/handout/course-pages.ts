@@ -14,10 +14,10 @@ import type {ScenarioDefinition} from '../../scenario/definition';
 import {folderOf, labNumbered} from '../../scenario/labs';
 import type {Lab, LabPart, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
+import {nameNumbers, STEP_EXAMPLE, STEP_RULE} from '../../scenario/step-rule-words';
 import {counted, wrap} from '../../world/text-layout';
 import {testsInCopy} from './left-out-tests';
 import {POINTS_COLUMN} from './page-checks';
-import {nameNumbers, STEP_EXAMPLE, STEP_RULE} from './step-rule';
 
 /** This begins the sentence about a course's own tests. */
 export const COURSE_TESTS_SENTENCE = 'Your course adds';

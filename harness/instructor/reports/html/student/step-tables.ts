@@ -7,8 +7,8 @@
  */
 import {scoreSteps} from '../../../../scenario/step-points';
 import type {StepScore} from '../../../../scenario/step-points';
+import {STEP_RULE} from '../../../../scenario/step-rule-words';
 import {groupedBy} from '../../../../system/grouped-by';
-import {STEP_RULE} from '../../../handout/step-rule';
 import {sumOf} from '../../../points/grade';
 import type {LabGrade} from '../../../points/grade';
 import type {Content} from '../markup';

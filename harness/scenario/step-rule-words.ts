@@ -1,8 +1,9 @@
 /**
  * Explains the rule of step points to students, in the handout and on a graded page.
  *
+ * It is no file of the instructor's, because a copy must not contain any text of those.
  * Promises: pure.
- * Read next: scenario/step-points.ts, which is the rule; course-pages.ts.
+ * Read next: step-points.ts, which is the rule.
  */
 export const STEP_RULE = 'Each step with graded tests is worth an equal share of the public ' +
   'tests\' points. A step with only one graded test joins the next, and the two count as one. ' +
