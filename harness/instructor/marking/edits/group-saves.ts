@@ -6,6 +6,7 @@
  * A mark in a column of no lab, such as a midterm, never reaches a partner.
  * Read next: points/made-together.ts; save-edit.ts; tick-item.ts.
  */
+import {definedFields} from '../../../host/json';
 import {agree} from '../../points/entries';
 import {wereMadeTogether} from '../../points/made-together';
 import type {Changes} from '../changes';
@@ -68,7 +69,9 @@ export function changeForPartners(plan: Plan, field: Field, saving: Saving): voi
     const counterpart = findCounterpart(field, partner);
     if (counterpart === undefined) return explainMissingCounterpart(field, partner);
     if (listSides(counterpart).length > 1) return IN_DISPUTE;
-    setField(plan.changes, withoutAddedPoints(counterpart), saving);
+    // A removed comment has no place, so the partner's takes the one that the marker sees.
+    const address = {...field.address, ...definedFields({id: counterpart.address.id})};
+    setField(plan.changes, {...withoutAddedPoints(counterpart), address}, saving);
     return undefined;
   });
 }
