@@ -34,7 +34,7 @@ export function sortForMarking(
 ): readonly SheetStudent[] {
   const keyByStudent = new Map(students.map(student => {
     const {section = '', id = student.label} = student.person.student ?? {};
-    return [student, `${section}\n${nameSubmission(grades, student, lab) ?? id}`];
+    return [student, `${section}\n${nameSubmission(grades, student, lab) ?? id}\n${id}`];
   }));
   const {compare} = new Intl.Collator('en', {numeric: true});
   return students.toSorted((a, b) => compare(keyByStudent.get(a)!, keyByStudent.get(b)!));

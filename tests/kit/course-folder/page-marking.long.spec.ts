@@ -258,7 +258,7 @@ describe('marking on the page', () => {
 
     await press('c', 'x', 'Control+Enter');
     await entry('General comment').getByRole('button', {name: 'Remove'}).press('Enter');
-    await sees(entry('General comment'), 'Removed.');
+    await sees(entry('General comment'), 'Removed “x”.');
     expect(await focused.getAttribute('aria-label')).to.equal('General comment');
     expect(incidents).to.deep.equal([]);
   });
@@ -288,7 +288,7 @@ describe('marking on the page', () => {
     await sees(entry(LINE_COMMENT), 'Saved.');
     await sees(entry(LINE_COMMENT), MARKUP);
     await click(entry(LINE_COMMENT), 'Remove');
-    await sees(entry(LINE_COMMENT), 'Removed.');
+    await sees(entry(LINE_COMMENT), `Removed “${MARKUP}”.`);
     expect(comments('s100')).to.deep.equal(['First.']);
     await click(entry(LINE_COMMENT), 'Put it back');
     await click(entry(LINE_COMMENT), 'Edit');
@@ -354,10 +354,8 @@ describe('marking on the page', () => {
     await sees(page, 'from another submission');
     await page.getByText('What changed in the code').click();
     await sees(page.locator('ins'), 'repaired');
-    // Without its only adjustment the table loses a column, so the page loads again.
-    const loaded = page.waitForEvent('load');
     await page.getByRole('group', {name: 'To settle: Ben'}).getByRole('button').last().click();
-    await loaded;
+    await page.getByRole('columnheader', {name: 'Final'}).waitFor({state: 'detached'});
     expect(await page.getByText('from another submission').count()).to.equal(0);
     expect(gradeOfStudent(trial, 's101').adjustments ?? []).to.deep.equal([]);
 

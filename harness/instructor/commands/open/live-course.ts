@@ -35,6 +35,8 @@ export interface CourseState {
   readonly grades: ClassGrades;
   /** True if a save of this command has made the state. */
   readonly isOwn: boolean;
+  /** Each new state has a higher one. */
+  readonly revision: number;
 }
 
 interface Stamps {
@@ -50,6 +52,7 @@ export class LiveCourse {
   private last: {readonly stamps: Stamps; readonly state: CourseState} | undefined;
   /** Asking git would take a good part of a save's time. */
   private readonly author = computedOnce(() => authorIn(this.paths.resultsFolder));
+  private stateCount = 0;
   private lockUsers = 0;
   private unlockReports: (() => void) | undefined;
 
@@ -66,7 +69,8 @@ export class LiveCourse {
       const course = this.open();
       const teams = stampTeams(course);
       const journal = new CourseJournal(course);
-      const state = {course, journal, grades: journal.currentGrades(), isOwn: false};
+      const revision = ++this.stateCount;
+      const state = {course, journal, revision, grades: journal.currentGrades(), isOwn: false};
       this.last = {stamps: {...stamps, teams}, state};
     }
     return this.last.state;
@@ -115,7 +119,10 @@ export class LiveCourse {
     journal.record({...act, by: this.author()});
     const stamp = stampFile(journal.file);
     const grades = journal.recordedGrades()!;
-    this.last = {stamps: {...stamps, journal: stamp}, state: {...state, grades, isOwn: true}};
+    this.last = {
+      stamps: {...stamps, journal: stamp},
+      state: {...state, grades, isOwn: true, revision: ++this.stateCount},
+    };
     return grades;
   }
 

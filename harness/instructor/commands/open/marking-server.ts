@@ -15,7 +15,7 @@ import {listCodeChanges} from '../../marking/edits/code-changes';
 import {describeLab, describeMarks} from '../../marking/edits/lab-marking';
 import {MarkedLab} from '../../marking/edits/marked-lab';
 import {MARKING_PATHS} from '../../marking/edits/protocol';
-import type {EditAnswer} from '../../marking/edits/protocol';
+import type {EditAnswer, ServedLab} from '../../marking/edits/protocol';
 import {fileNamesOf} from '../../reports/html/file-names';
 import type {CourseState, LiveCourse} from './live-course';
 import {PageOwners} from './page-owners';
@@ -63,7 +63,10 @@ export class MarkingServer extends KeyedServer {
   private answerGet({page, query}: KeyedRequest): Answer | undefined {
     switch (`/${page}`) {
       case '/': return leadTo(this.classPage());
-      case MARKING_PATHS.lab: return jsonAnswer(describeLab(this.live.source()));
+      case MARKING_PATHS.lab: {
+        const {revision} = this.live.read();
+        return jsonAnswer({...describeLab(this.live.source()), revision} satisfies ServedLab);
+      }
       case MARKING_PATHS.subject: {
         const marks = describeMarks(this.live.source(), query.get('key') ?? '');
         return marks && jsonAnswer(marks);

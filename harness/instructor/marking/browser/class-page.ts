@@ -1,32 +1,36 @@
 /**
  * Adds to the class's page how many students are left, where to begin, and the marks to settle.
  *
+ * Promises: after a change of the course, the whole page shows today's figures. The filters, the
+ * sorting, the open folds and the focus stay.
  * Read next: unmarked.ts; doubt-list.ts; ../../reports/html/class/upload-box.ts.
  */
 import {studentAddress} from './addresses';
 import {doubtList} from './doubt-list';
 import {textTag, makeRow, setText} from './elements';
-import {copyParts, redrawOnChange} from './redraw';
+import {redrawOnChange} from './redraw';
 import type {Session} from './session';
 import {chosenSection, countLeftInWords, findNextUnmarked} from './unmarked';
 
-const UPLOAD_BOX = '[aria-labelledby=look]';
-const ROWS = 'table.class > tbody > tr';
-
 export function markClass(session: Session): void {
-  document.querySelector('main > .lead')!.after(startingPoint(session));
+  const start = startingPoint(session);
   const doubts = doubtList(session, () => session.lab.doubts);
-  const box = document.querySelector(UPLOAD_BOX)!;
-  box.append(doubts);
+  const tableHead = document.querySelector('.table-head')!;
+  const addParts = (): void => {
+    document.querySelector('main > .lead')!.after(start);
+    document.querySelector('[aria-labelledby=look]')!.append(doubts);
+  };
+  addParts();
   redrawOnChange(session, fresh => {
-    const freshBox = fresh.querySelector(UPLOAD_BOX);
-    if (freshBox === null) return;
-    for (const part of [...box.children].filter(child => child !== doubts)) part.remove();
-    box.prepend(...freshBox.childNodes);
-    box.className = freshBox.className;
-    copyParts(fresh, ['main > .lead', '[aria-labelledby=claims]', '[aria-labelledby=points]']);
-    copyParts(fresh, ['#rubrics']);
-    copyPoints(fresh);
+    if (fresh.querySelector('table.class') === null) return;
+    const restoreView = rememberView();
+    document.title = fresh.title;
+    document.querySelector('main')!.replaceChildren(...fresh.querySelector('main')!.childNodes);
+    document.querySelector('.table-head')!.replaceWith(tableHead);
+    addParts();
+    // The table's own script sorts and filters the new rows.
+    dispatchEvent(new Event('redrawn'));
+    restoreView();
   });
 }
 
@@ -49,21 +53,27 @@ function startingPoint(session: Session): HTMLElement {
   return textTag('div', {className: 'starting-point'}, makeRow(count, link, rule));
 }
 
-/** The table's own script holds on to the rows, so only their cells are replaced. */
-function copyPoints(fresh: Document): void {
-  const headings = (page: Document): number => page.querySelectorAll('table.class th.sorts').length;
-  // A first adjustment adds a column, which that script could not sort.
-  if (headings(fresh) !== headings(document)) {
-    location.reload();
-    return;
-  }
-  const linkOf = (tableRow: Element): unknown => tableRow.querySelector('a')?.getAttribute('href');
-  const rowsByLink = new Map([...fresh.querySelectorAll<HTMLElement>(ROWS)]
-    .map(source => [linkOf(source), source]));
-  for (const target of document.querySelectorAll<HTMLElement>(ROWS)) {
-    const source = rowsByLink.get(linkOf(target));
-    if (source === undefined || source.textContent === target.textContent) continue;
-    Object.assign(target.dataset, source.dataset);
-    target.replaceChildren(...source.childNodes);
-  }
+/** Returns a function that finds the open folds and the focus again, by their words. */
+function rememberView(): () => void {
+  const listInMain = (selector: string): readonly HTMLElement[] =>
+    [...document.querySelectorAll<HTMLElement>(`main :is(${selector})`)];
+  // A count in a fold's title may have changed.
+  const wordsOf = (element: Element): string => element.textContent.replace(/\d+/g, '');
+  const openTitles = listInMain('details[open] > summary').map(wordsOf);
+  const focused = listInMain(':focus')[0];
+  const {scrollX, scrollY} = window;
+  return () => {
+    for (const summary of listInMain('details:not(.doubts *) > summary')) {
+      summary.closest('details')!.open = openTitles.includes(wordsOf(summary));
+    }
+    const successor = focused?.isConnected === false
+      ? listInMain(focused.localName).find(other => isSameControl(other, focused)) : focused;
+    successor?.focus({preventScroll: true});
+    scrollTo(scrollX, scrollY);
+  };
+}
+
+function isSameControl(one: HTMLElement, other: HTMLElement): boolean {
+  return one.textContent === other.textContent &&
+    one.getAttribute('href') === other.getAttribute('href');
 }

@@ -9,6 +9,8 @@ import {actButton, textTag, makeRow} from './elements';
 
 export interface ConflictChoices {
   saveMine(): unknown;
+  /** Saves today's value of the rubric's item that the marker has chosen. */
+  takeItem(): unknown;
   keepSaved(): unknown;
   /** Only comments can be joined. */
   readonly saveBoth: (() => unknown) | undefined;
@@ -18,16 +20,22 @@ export interface ConflictChoices {
 
 export function conflictBox(conflict: Conflict, choices: ConflictChoices): HTMLElement {
   const {text, mine, theirs} = conflict;
-  const {saveMine, keepSaved, saveBoth, isLineUnseen} = choices;
-  const onward = isLineUnseen ? actButton('Show the new code', () => location.reload())
-    : actButton('Save mine', saveMine);
-  const buttons = [onward, actButton('Discard mine', keepSaved)];
+  const {keepSaved, saveBoth, isLineUnseen} = choices;
+  const buttons = [onwardButton(conflict, choices), actButton('Discard mine', keepSaved)];
   if (saveBoth !== undefined && !isLineUnseen && mine.value !== '' && theirs.value !== '') {
     buttons.push(actButton('Save both', saveBoth));
   }
-  const values = [...describe('Saved now', theirs), ...describe('Yours', mine)];
+  const current = conflict.cause === 'item' ? 'In the rubric' : 'Saved now';
+  const values = [...describe(current, theirs), ...describe('Yours', mine)];
   return textTag('div', {className: 'question', role: 'alert'},
     textTag('p', {}, text), textTag('dl', {className: 'facts'}, ...values), makeRow(...buttons));
+}
+
+function onwardButton({cause, theirs}: Conflict, choices: ConflictChoices): HTMLElement {
+  if (choices.isLineUnseen) return actButton('Show the new code', () => location.reload());
+  if (cause !== 'item') return actButton('Save mine', choices.saveMine);
+  if (theirs.value === '') return actButton('Add it to the rubric again', choices.saveMine);
+  return actButton('Use the changed item', choices.takeItem);
 }
 
 function describe(name: string, value: EntryValue): readonly HTMLElement[] {

@@ -23,6 +23,7 @@ export function doubtList(session: Session, listDoubts: () => readonly Doubt[]):
     message.textContent = session.announceAnswer(answer);
     message.classList.toggle('failed', answer?.outcome !== 'saved');
   };
+  session.on('sending', () => message.replaceChildren());
   let drawn = '';
   session.follow(() => {
     const doubts = listDoubts();

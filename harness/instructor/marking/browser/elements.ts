@@ -27,6 +27,11 @@ export function setText(element: HTMLElement, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
+export function shorten(text: string, lengthMax: number): string {
+  const letters = [...text.replace(/\s+/g, ' ')];
+  return letters.slice(0, lengthMax).join('') + (letters.length > lengthMax ? '…' : '');
+}
+
 export function openDialog(title: string, ...children: readonly Child[]): void {
   const dialog = textTag('dialog', {className: 'marking-dialog', ariaLabel: title});
   const heading = makeRow(textTag('h2', {}, title), actButton('Close', () => dialog.close()));

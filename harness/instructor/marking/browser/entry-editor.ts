@@ -6,13 +6,14 @@
  * that the marker saw when they began it, so a newer value is never replaced without a question.
  * Read next: entry-view.ts; conflict-box.ts; browser-store.ts.
  */
-import {entryInWords, isSameValue} from '../edits/entry-values';
+import {entryInWords, isSameItem, isSameValue} from '../edits/entry-values';
+import {RUBRIC_KEY} from '../edits/protocol';
 import type {Conflict, Entry, EntryValue, Saved, SubjectKey, SubjectMarks} from '../edits/protocol';
 import {currentPath} from './addresses';
 import {nameOfPlace} from './browser-store';
-import type {Draft} from './browser-store';
+import type {ChosenItem, Draft} from './browser-store';
 import {conflictBox} from './conflict-box';
-import {reveal} from './elements';
+import {reveal, shorten} from './elements';
 import {fillFields, readTypedValue} from './entry-fields';
 import type {EntryFields} from './entry-fields';
 import {EntryView} from './entry-view';
@@ -20,6 +21,7 @@ import {drawEditId} from './requests';
 import type {Session, Unsaved} from './session';
 
 const NOTHING: EntryValue = {value: ''};
+const QUOTE_LENGTH_MAX = 60;
 
 export interface EditorSetting {
   readonly session: Session;
@@ -41,9 +43,11 @@ export class EntryEditor implements Unsaved {
   isNew: boolean;
   private readonly view: EntryView;
   private draft: Draft | undefined;
+  /** The rubric's item that the typed text has matched last, as the marker saw it then. */
+  private chosen: ChosenItem | undefined;
   private isKept = true;
   private isOpen = false;
-  private removed: EntryValue | undefined;
+  private removed: Entry | undefined;
   private question: HTMLElement | undefined;
   private saving: Promise<unknown> = Promise.resolve();
   private report = {message: '', isFailure: false};
@@ -60,7 +64,10 @@ export class EntryEditor implements Unsaved {
       escape: () => (this.isUnsaved ? this.goHome() : this.discard()),
     }, lead);
     this.element = this.view.element;
-    this.element.addEventListener('input', () => this.noteTyping());
+    this.element.addEventListener('input', event => {
+      if (event instanceof CustomEvent) this.chosen = findChosenItem(event.detail as EntryValue);
+      this.noteTyping();
+    });
     if (!fields.isComment) this.element.addEventListener('focusout', event => this.leave(event));
     session.editors.add(this);
     this.restoreDraft();
@@ -123,6 +130,8 @@ export class EntryEditor implements Unsaved {
       return;
     }
     this.draft = draft;
+    this.chosen = draft.item;
+    this.isKept = store.keepDraft(draft);
     this.isOpen = true;
     fillFields(fields, draft);
     this.report = {message: 'You typed this earlier. It is not saved yet.', isFailure: true};
@@ -130,8 +139,10 @@ export class EntryEditor implements Unsaved {
 
   private noteTyping(seen = this.draft?.seen, {isPutBack = false} = {}): void {
     const {session, subject, label, fields} = this.setting;
+    const typed = readTypedValue(fields);
     this.draft = {
-      ...readTypedValue(fields), subject, isPutBack,
+      ...typed, subject, isPutBack,
+      item: this.matchItem(typed),
       address: this.entry.address,
       seen: seen ?? session.asSeenOnPage(this.entry.seen),
       id: drawEditId(),
@@ -144,12 +155,22 @@ export class EntryEditor implements Unsaved {
     this.tell('');
   }
 
+  /** The chosen item comes first, because the rubric may have changed since it was chosen. */
+  private matchItem(typed: EntryValue): ChosenItem | undefined {
+    const {session, subject} = this.setting;
+    if (subject === RUBRIC_KEY) return undefined;
+    const match = [this.chosen, ...session.lab.rubric.map(findChosenItem)]
+      .find(item => item !== undefined && isSameItem(item, typed));
+    this.chosen = match ?? this.chosen;
+    return match;
+  }
+
   private async sendDraft(): Promise<void> {
     const {draft, setting: {session}} = this;
     if (draft === undefined || this.question !== undefined) return;
-    const {title: _title, page: _page, ...edit} = draft;
+    const {title: _title, page: _page, item, ...edit} = draft;
     this.tell('Saving…');
-    const answer = await session.send({type: 'set', ...edit});
+    const answer = await session.send({type: 'set', ...edit, item: item?.id});
     if (answer === undefined) {
       const advice = this.isKept ? 'This browser keeps your text.' : 'Copy your text.';
       this.tell(`Not saved. ${advice}`, {isFailure: true});
@@ -172,7 +193,8 @@ export class EntryEditor implements Unsaved {
     const left = sent.address.kind === 'column' ? this.entry : sent;
     const isRemoved = entryInWords(left) === '' && entryInWords(before) !== '';
     this.removed = isRemoved ? before : undefined;
-    this.close([isRemoved ? 'Removed.' : 'Saved.', ...notes].join(' '));
+    const removal = `Removed “${shorten(entryInWords(before), QUOTE_LENGTH_MAX)}”.`;
+    this.close([isRemoved ? removal : 'Saved.', ...notes].join(' '));
   }
 
   private findIn({key: subject, entries, seenOnEmptyLine}: SubjectMarks): Entry {
@@ -193,7 +215,14 @@ export class EntryEditor implements Unsaved {
       insist({...readTypedValue(fields), value: `${theirs.value}\n${fields.value.value}`});
     this.isOpen = true;
     this.question = conflictBox(conflict, {
-      saveMine: () => insist(readTypedValue(fields)),
+      saveMine: () => {
+        if (conflict.cause === 'item') this.chosen = undefined;
+        return insist(readTypedValue(fields));
+      },
+      takeItem: () => {
+        this.chosen = {...this.chosen!, value: theirs.value, points: theirs.points!};
+        return insist(theirs);
+      },
       keepSaved: () => {
         this.entry = this.findIn(conflict.marks);
         this.discard();
@@ -213,6 +242,7 @@ export class EntryEditor implements Unsaved {
 
   private async putBack(): Promise<void> {
     fillFields(this.setting.fields, this.removed!);
+    this.chosen = findChosenItem(this.removed!);
     this.noteTyping(undefined, {isPutBack: true});
     await this.submit();
   }
@@ -240,6 +270,7 @@ export class EntryEditor implements Unsaved {
   private close(message: string): void {
     if (this.draft !== undefined) this.setting.session.store.dropDraft(this.draft);
     this.draft = undefined;
+    this.chosen = undefined;
     this.question = undefined;
     this.isOpen = false;
     fillFields(this.setting.fields, this.entry);
@@ -269,4 +300,10 @@ export class EntryEditor implements Unsaved {
     const canRestore = this.removed !== undefined;
     this.view.draw({saved, isOpen, isUnsaved, canRestore, question, ...this.report});
   }
+}
+
+/** @param entry an item of the rubric, a student's use of one, or any other text. */
+function findChosenItem(entry: EntryValue & Partial<Entry>): ChosenItem | undefined {
+  const {value, points, address, item: id = address?.id} = entry;
+  return id === undefined || points === undefined ? undefined : {id, value, points};
 }

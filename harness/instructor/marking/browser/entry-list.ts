@@ -33,7 +33,7 @@ export class EntryList {
 
   constructor(private readonly setting: ListSetting) {
     const {session, subject} = setting;
-    const drafts = session.store.drafts()
+    const drafts = session.store.availableDrafts()
       .filter(draft => draft.subject === subject)
       .map(draft => this.withCommentId(draft));
     session.follow(() => this.draw());

@@ -20,7 +20,7 @@ export function addMistakeAnswers(session: Session): readonly (() => void)[] {
       const notes = [...hook.querySelectorAll(':scope > .comment')];
       for (const note of notes.slice(0, mistake.comments.length)) note.remove();
       hook.querySelector('summary')!.after(parent);
-      hook.open ||= session.store.drafts().some(({subject}) => subject === mistake.key);
+      hook.open ||= session.store.availableDrafts().some(({subject}) => subject === mistake.key);
     } else hook.replaceChildren(parent);
     return addAnswers(mistake, parent, session);
   });

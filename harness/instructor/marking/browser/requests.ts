@@ -6,7 +6,7 @@
  */
 import {MARKING_PATHS} from '../edits/protocol';
 import type {
-  CodeChange, Edit, EditAnswer, LabMarking, SubjectKey, SubjectMarks,
+  CodeChange, Edit, EditAnswer, ServedLab, SubjectKey, SubjectMarks,
 } from '../edits/protocol';
 import {servedAddress} from './addresses';
 
@@ -16,7 +16,7 @@ const BAD_GATEWAYS = [502, 503, 504];
 const ENDED = 'The command has ended. Start it again, and open the address that it prints.';
 const RESTARTED = 'The command has been started again. Open the new address that it has printed.';
 
-export function fetchLab(): Promise<LabMarking> {
+export function fetchLab(): Promise<ServedLab> {
   return ask(MARKING_PATHS.lab);
 }
 

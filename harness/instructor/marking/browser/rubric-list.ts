@@ -7,7 +7,7 @@
  */
 import {RUBRIC_KEY} from '../edits/protocol';
 import type {ListedItem} from '../edits/protocol';
-import {reveal, setText, textTag} from './elements';
+import {isRendered, reveal, setText, textTag} from './elements';
 import {itemFields} from './entry-fields';
 import {EntryList} from './entry-list';
 import type {EntryLayout} from './entry-list';
@@ -44,6 +44,7 @@ export class RubricList implements Unsaved {
     });
     session.editors.add(this);
     session.follow(() => this.draw());
+    session.on('sending', () => this.forgetFailure());
   }
 
   get isUnsaved(): boolean {
@@ -66,9 +67,23 @@ export class RubricList implements Unsaved {
   }
 
   toggle(number: number): void {
-    const tick = this.ticksByItem.get(this.find(this.keyedItems[number - 1])?.address.id);
-    if (tick === undefined) this.session.announce(`The rubric has no item ${number}.`);
-    else tick.box.click();
+    const {session} = this;
+    const box = this.ticksByItem.get(this.find(this.keyedItems[number - 1])?.address.id)?.box;
+    if (!isRendered(this.element)) {
+      session.announce(`Nothing was changed. The rubric is in the tab of lab ${session.lab.lab}.`);
+    } else if (box === undefined) {
+      session.announce(`The rubric has no item ${number}.`);
+    } else if (!isRendered(box)) {
+      session.announce(`Nothing was changed, because you are editing item ${number}.`);
+    } else {
+      box.scrollIntoView({block: 'nearest'});
+      box.click();
+    }
+  }
+
+  /** A failure stays while ticks are waiting, because the marker cannot have read it yet. */
+  private forgetFailure(): void {
+    if (!this.isUnsaved) setText(this.failure, '');
   }
 
   private find(id: string | undefined): ListedItem | undefined {
@@ -93,7 +108,7 @@ export class RubricList implements Unsaved {
     const {session} = this;
     const subject = session.marks!.key;
     const seen = session.asSeenOnPage(this.find(item)!.seen);
-    if (!this.isUnsaved) setText(this.failure, '');
+    this.forgetFailure();
     this.waitingCount++;
     this.saving = this.saving.then(async () => {
       const id = drawEditId();

@@ -21,8 +21,8 @@ export interface Unsaved {
   open(): void;
 }
 
-/** 'marks' follows a change of the lab or the student, and 'status' any other news. */
-type Topic = 'marks' | 'status';
+/** 'marks' follows a change of the course, 'sending' begins a save, and 'status' is other news. */
+type Topic = 'marks' | 'sending' | 'status';
 
 export class Session {
   readonly store: BrowserStore;
@@ -90,6 +90,7 @@ export class Session {
 
   /** Returns undefined if the command did not answer. */
   async send(edit: Edit): Promise<EditAnswer | undefined> {
+    this.events.dispatchEvent(new Event('sending'));
     const answer = await this.attempt(() => sendEdit({...edit, isForGroup: this.isForGroup}));
     if (answer === undefined) return undefined;
     if (answer.outcome !== 'refused' && answer.marks.key === this.marks?.key) {

@@ -9,6 +9,7 @@ import {feedbackAddress, studentAddress} from './addresses';
 import {doubtList} from './doubt-list';
 import {actButton, textTag} from './elements';
 import type {Shortcut} from './keys';
+import {linkNeighbours} from './neighbours';
 import {copyParts, redrawOnChange} from './redraw';
 import {isMissing} from './requests';
 import {RubricList} from './rubric-list';
@@ -37,6 +38,7 @@ export function markStudent(session: Session): readonly Shortcut[] {
   }
   if (story && location.hash === '') location.replace(tabSelector);
   session.on('marks', () => followRenaming(session));
+  linkNeighbours(session);
   redrawOnChange(session, fresh => copyParts(fresh, [
     '#tab-links', '#total', `${tabSelector} .story > h2`, `${tabSelector} .story > .lead`,
     `${tabSelector} .story > .fold:has(> .sums)`,

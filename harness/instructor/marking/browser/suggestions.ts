@@ -1,7 +1,8 @@
 /**
  * Offers the texts that staff have written before, below the field in which the marker types.
  *
- * The arrow keys lead from the end of the text into the offers, and Enter takes one.
+ * The arrow keys lead from the end of the text into the offers, and Enter takes one. The field's
+ * input event then has that offer as its detail.
  * Read next: entry-fields.ts.
  */
 import {isForInputMethod} from '../../../picture/input-method';
@@ -25,7 +26,7 @@ export function suggestionsFor(
     field.value = offer.value;
     if (points !== undefined) points.value = offer.points ?? '';
     field.focus();
-    field.dispatchEvent(new Event('input', {bubbles: true}));
+    field.dispatchEvent(new CustomEvent('input', {bubbles: true, detail: offer}));
   };
   const draw = (): void => {
     const offers = findOffers(listTexts(), field.value);

@@ -21,6 +21,7 @@ export function unsavedButton(session: Session): HTMLElement {
   };
   draw();
   session.on('status', draw);
+  addEventListener('storage', draw);
   return opener;
 }
 
@@ -36,6 +37,7 @@ function draftBox(draft: Draft, session: Session): HTMLElement {
     session.announce('');
   };
   const link = textTag('a', {className: 'button', href: servedAddress(draft.page)}, 'Go there');
+  link.onclick = () => session.store.claimDraft(draft);
   const box = textTag('div', {className: 'question'},
     textTag('b', {}, draft.title), textTag('p', {}, entryInWords(draft) || '(emptied)'),
     makeRow(link, actButton('Discard', discard)));

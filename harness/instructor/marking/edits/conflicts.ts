@@ -11,9 +11,12 @@ import {oneLine} from '../../reports/formats/plain-text';
 import {nameMarker} from '../marking-words';
 import {isOnOtherWork} from '../outdated-marks';
 import {isSameValue} from './entry-values';
-import {describeField, makeSentence, readEntry, readValue} from './page-entries';
+import {RUBRIC_OWNER} from './marked-lab';
+import {
+  describeField, findField, listEntries, makeSentence, readEntry, readValue,
+} from './page-entries';
 import type {Field} from './page-entries';
-import type {Conflict, EntryValue, Seen} from './protocol';
+import type {Conflict, EntryValue, Seen, Setting} from './protocol';
 
 export type Clash = Pick<Conflict, 'cause' | 'text' | 'theirs'>;
 type Explanation = Omit<Clash, 'theirs'>;
@@ -40,6 +43,18 @@ export function findClash(field: Field, seen: Seen, mine: EntryValue): Clash | u
   if (rival === undefined) return undefined;
   const acts = [...seen.acts, rival.act.id];
   return {...blame(rival.act, field), theirs: {...readValue(field, rival), seen: {...now, acts}}};
+}
+
+/** An item that has changed since the marker chose it must not come back beside its new self. */
+export function findChangedItem(
+  {marked}: Field, {item, seen}: Setting, mine: EntryValue,
+): Clash | undefined {
+  if (item === undefined) return undefined;
+  if (listEntries(marked, RUBRIC_OWNER).some(listed => isSameValue(listed, mine))) return undefined;
+  const current = readValue(findField(marked, RUBRIC_OWNER, {kind: 'comment', id: item}));
+  const change = current.value === '' ? 'been removed from' : 'changed in';
+  const text = `This item has ${change} the rubric since you chose it.`;
+  return {cause: 'item', text, theirs: {...current, seen}};
 }
 
 export function explainUndo(field: Field): Explanation {

@@ -19,10 +19,11 @@ export function isEdit(request: unknown): request is Edit {
   if (!fits(id, EDIT_ID) || typeof subject !== 'string') return false;
   if (type === 'settle') return typeof request['choice'] === 'string';
   if (!isSeen(seen)) return false;
-  if (type === 'set') return hasValue(request) && isAddress(request['address']);
   const {item, isGiven, places} = request;
+  if (item !== undefined && !fits(item, ENTRY_ID)) return false;
+  if (type === 'set') return hasValue(request) && isAddress(request['address']);
   if (!Array.isArray(places) || !places.every(isAddress)) return false;
-  return type === 'tick' && fits(item, ENTRY_ID) && typeof isGiven === 'boolean';
+  return type === 'tick' && item !== undefined && typeof isGiven === 'boolean';
 }
 
 function isSeen(seen: unknown): boolean {

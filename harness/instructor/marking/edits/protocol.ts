@@ -7,7 +7,7 @@
  */
 
 export const MARKING_PATHS = {
-  /** GET. The answer is a `LabMarking`. */
+  /** GET. The answer is a `ServedLab`. */
   lab: '/marking/lab',
   /** GET with `?key=` and a subject's key. The answer is a `SubjectMarks`. */
   subject: '/marking/subject',
@@ -39,6 +39,11 @@ export interface LabMarking {
   readonly earlierTexts: readonly EarlierText[];
   /** The entries under "Before you upload" that one click settles. */
   readonly doubts: readonly Doubt[];
+}
+
+export interface ServedLab extends LabMarking {
+  /** It changes with every change of the course, also with one that only a page shows. */
+  readonly revision: number;
 }
 
 export interface MarkedColumn {
@@ -173,6 +178,8 @@ export interface Setting extends EntryValue {
   readonly seen: Seen;
   /** True if this takes back a removal, so that it is no new entry for the group. */
   readonly isPutBack?: boolean;
+  /** The id of the rubric's item that the marker means. The edit then never adds an item. */
+  readonly item?: string | undefined;
 }
 
 /** Gives a student an item of the rubric, or takes all its uses away. */
@@ -208,10 +215,13 @@ export interface Saved {
   readonly notes: readonly string[];
 }
 
-/** Nothing was recorded. To insist, the page sends the edit with a new id and `theirs.seen`. */
+/**
+ * Nothing was recorded. To insist, the page sends the edit with a new id and `theirs.seen`.
+ * With the cause 'item', `theirs` is today's value of the item that the edit has named.
+ */
 export interface Conflict {
   readonly outcome: 'conflict';
-  readonly cause: 'colleague' | 'sheet' | 'undo' | 'resubmission';
+  readonly cause: 'colleague' | 'sheet' | 'undo' | 'resubmission' | 'item';
   /** One sentence, which names the colleague or the sheet. */
   readonly text: string;
   readonly mine: EntryValue;

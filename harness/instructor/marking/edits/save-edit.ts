@@ -15,7 +15,7 @@ import {agree, haveSameSides, listCountingIds} from '../../points/entries';
 import {settledPoints} from '../../points/grade';
 import {Changes} from '../changes';
 import {notesOnMarking} from '../mark-notes';
-import {explainUndo, findClash} from './conflicts';
+import {explainUndo, findChangedItem, findClash} from './conflicts';
 import {findDecisions} from './doubts';
 import {isEdit} from './edit-shape';
 import {entryInWords, takesComments} from './entry-values';
@@ -90,7 +90,7 @@ function planSetting(plan: Plan, setting: Setting): string | Conflict {
   const field = findField(marked, owner, address);
   const mine = tidyValue(field, setting);
   const clash = plan.wasUndone ? {...explainUndo(field), theirs: readEntry(field)}
-    : findClash(field, seen, mine);
+    : findClash(field, seen, mine) ?? findChangedItem(field, setting, mine);
   if (clash !== undefined) {
     return {outcome: 'conflict', ...clash, mine, marks: describeOwner(marked, owner)};
   }

@@ -5,20 +5,18 @@
  * It is a text, since it runs in the page and not here. Promises: it makes no HTML, loads nothing
  * and stores nothing; what is chosen stands in the address behind '#', as in
  * '#group=Tuesday&lab=5&state=late'. A link to a place on the page shows the whole page.
- * Figures are those of class-figures.ts. Read next: class-filters.ts, for the form; ../page.ts,
- * which allows this script by its hash.
+ * Figures are those of class-figures.ts. After the event 'redrawn' it takes over a new table.
+ * Read next: class-filters.ts, for the form; ../page.ts, which allows this script by its hash.
  */
 import {INPUT_METHOD_KEY_CODE} from '../../../../picture/input-method';
 
 export const FILTER_SCRIPT = `'use strict';
 const form = document.querySelector('form.filters');
 const fields = [...form.elements].filter(field => field.matches('input, select'));
-const rows = [...document.querySelectorAll('table.class > tbody > tr')];
-const figures = [...document.querySelectorAll('table.class > thead > tr.figures')];
 const heading = document.getElementById('submissions');
 const title = heading.textContent;
 const plain = text => text.normalize('NFKD').replace(/\\p{M}/gu, '').toLowerCase();
-const texts = new Map(rows.map(row => [row, plain(row.dataset.find)]));
+let rows, figures, texts, sorting;
 
 function isIn(row, state, lab) {
   return row.dataset.states.split(' ').some(mark => {
@@ -85,8 +83,8 @@ function show() {
 }
 
 // The first column has names, and each other one its place in data-points.
-function sortBy(cell, column) {
-  const isDown = cell.ariaSort === null ? column > 0 : cell.ariaSort === 'ascending';
+function sortBy(cell, column, isDown) {
+  sorting = {title: cell.textContent, isDown};
   for (const other of cell.parentElement.cells) other.ariaSort = null;
   cell.ariaSort = isDown ? 'descending' : 'ascending';
   const keys = new Map(rows.map(row => [row, column === 0 ? plain(row.cells[0].textContent)
@@ -96,12 +94,19 @@ function sortBy(cell, column) {
   document.querySelector('table.class > tbody').append(...sorted);
 }
 
-document.querySelectorAll('table.class th.sorts').forEach((cell, column) => {
-  const button = Object.assign(document.createElement('button'), {type: 'button'});
-  button.append(...cell.childNodes);
-  button.onclick = () => sortBy(cell, column);
-  cell.append(button);
-});
+function takeTable() {
+  rows = [...document.querySelectorAll('table.class > tbody > tr')];
+  figures = [...document.querySelectorAll('table.class > thead > tr.figures')];
+  texts = new Map(rows.map(row => [row, plain(row.dataset.find)]));
+  document.querySelectorAll('table.class th.sorts').forEach((cell, column) => {
+    const button = Object.assign(document.createElement('button'), {type: 'button'});
+    button.append(...cell.childNodes);
+    button.onclick = () =>
+      sortBy(cell, column, cell.ariaSort === null ? column > 0 : cell.ariaSort === 'ascending');
+    cell.append(button);
+    if (cell.textContent === sorting?.title) sortBy(cell, column, sorting.isDown);
+  });
+}
 
 function choose() {
   const address = show();
@@ -123,6 +128,11 @@ function readAddress() {
   return show() !== '';
 }
 
+takeTable();
+addEventListener('redrawn', () => {
+  takeTable();
+  show();
+});
 form.addEventListener('input', choose);
 form.addEventListener('reset', () => setTimeout(choose));
 form.addEventListener('submit', event => event.preventDefault());
