@@ -8,11 +8,13 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {groupsOf, pointsOf} from '../../../harness/report/scenario-list';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {findStepNumber, unitsOf} from '../../../harness/progress/units';
+import {fullTitleOf, groupsOf, pointsOf} from '../../../harness/report/scenario-list';
 import {allLabs, folderOf, specFilesOf} from '../../../harness/scenario/labs';
 import {handoutOf} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
-import {isShipped} from '../shipped-labs';
+import {isShipped, shippedLabs} from '../shipped-labs';
 
 describe('points', () => {
   for (const lab of allLabs()) {
@@ -63,6 +65,32 @@ describe('points', () => {
       }
     });
   }
+});
+
+describe('what the pages promise about points', () => {
+  it('is nothing for a step whose tests have no points, and its page says so', () => {
+    for (const unit of unitsOf(shippedLabs(), readKitFile)) {
+      const tests = registry.homeScenariosOf(unit);
+      const sections = readKitFile(unit.page).split(/^#+ /m);
+      for (const {number, title} of unit.steps) {
+        const ofStep = tests.filter(test => findStepNumber(unit, fullTitleOf(test)) === number);
+        if (ofStep.length === 0) continue;
+        const text = sections.find(section => section.startsWith(`${number}. ${title}`)) ?? '';
+        expect(text.includes('This step earns nothing alone'), `lab ${unit.id}, step ${number}`)
+          .to.equal(pointsOf(ofStep) === 0);
+      }
+    }
+  });
+
+  it('is no share for unfinished work, and no small cost for every harmless slip', () => {
+    const manual = fs.readdirSync(path.join(root, 'docs')).filter(name => name.endsWith('.md'));
+    const read = (page: string): string => readKitFile(page).replace(/\s+/g, ' ');
+    for (const page of ['README.md', 'HANDOUT.md', ...manual.map(name => `docs/${name}`)]) {
+      const promise = /earns? (its|their) share|fails only the tests that look for it/;
+      expect(promise.exec(read(page))?.[0], page).to.equal(undefined);
+    }
+    expect(read('HANDOUT.md')).to.include('slip that stops the cluster fails most tests');
+  });
 });
 
 /** The cells of the table below "What is tested". */
