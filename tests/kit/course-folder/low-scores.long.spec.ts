@@ -105,13 +105,14 @@ describe('a written lab that earns less than half', () => {
     expect(listNames()).to.deep.equal(['s101']);
   });
 
-  it('stays confirmed whatever is marked, and only a new submission is listed', async () => {
+  it('stays confirmed after marks and new weights, until a new submission comes', async () => {
     await grade(3, {s100: SLIP, s101: SLIP, s102: SLIP});
     await mark('s102', {adjustment: '5'});
     await confirm();
     expect(listItems()).to.deep.equal([]);
     await mark('s100', {adjustment: '6'});
     await mark('s102', {adjustment: ''});
+    trial.edit({labs: {3: {points: 20}}});
     expect(listItems()).to.deep.equal([]);
 
     await grade(3, {s101: '++--------', s103: SLIP});

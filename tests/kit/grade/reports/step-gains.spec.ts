@@ -153,6 +153,11 @@ describe('the table of steps on a student\'s page', () => {
       .to.include('2 0.25 0.5 50 % 0').and.include('so there are no step points');
   });
 
+  it('is left out if no test has passed', () => {
+    const untouched = Object.fromEntries(Object.keys(TESTS).map(name => [name, UNWRITTEN]));
+    expect(pageOf(lab3(untouched))).to.include('0 of 10 tests').and.not.include('each step');
+  });
+
   it('is the same, whatever the tests that are not shown have found', () => {
     const unseen = {h1: 'hidden', h2: 'hidden'} as const;
     expect(pageOf(lab3({...TWO_STEPS, h1: UNSAFE}, unseen)))

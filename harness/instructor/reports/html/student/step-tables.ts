@@ -16,12 +16,13 @@ import {NOTHING, countOf, html, pointsText} from '../markup';
 
 const TITLES = ['Points passed', 'Points possible', 'Passed', 'The step earns'];
 
-/** A part that passes all its public tests needs no table. */
+/** A part that passes all its public tests, or none, needs no table. */
 export function stepTables(lab: LabGrade): Content {
   const tests = lab.scenarios.map(test => ({...test, points: test.pointsMost}));
   const tables = [...groupedBy(tests, ({part}) => part)].flatMap(([part, ofPart]) => {
     const scores = scoreSteps(ofPart);
-    return scores.every(({passed, all}) => passed === all) ? [] : [stepTable(lab, part, scores)];
+    const passed = sumOf(scores, 'passed');
+    return passed === 0 || passed === sumOf(scores, 'all') ? [] : [stepTable(lab, part, scores)];
   });
   if (tables.length === 0) return NOTHING;
   const aboutHidden = tests.some(({isHidden}) => isHidden)
