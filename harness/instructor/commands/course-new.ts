@@ -35,7 +35,7 @@ import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
 import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs} from '../../scenario/labs';
-import {nameNumbers} from '../../scenario/step-rule-words';
+import {nameNumbers} from '../../scenario/step-point-words';
 import {copyFolder} from '../../system/copy-folder';
 import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';

@@ -14,7 +14,7 @@ import type {ScenarioDefinition} from '../../scenario/definition';
 import {folderOf, labNumbered} from '../../scenario/labs';
 import type {Lab, LabPart, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
-import {nameNumbers, STEP_EXAMPLE, STEP_RULE} from '../../scenario/step-rule-words';
+import {nameNumbers, STEP_EXAMPLE, STEP_RULE} from '../../scenario/step-point-words';
 import {counted, wrap} from '../../world/text-layout';
 import {testsInCopy} from './left-out-tests';
 import {POINTS_COLUMN} from './page-checks';

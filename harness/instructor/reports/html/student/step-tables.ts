@@ -7,7 +7,7 @@
  */
 import {scoreSteps} from '../../../../scenario/step-points';
 import type {StepScore} from '../../../../scenario/step-points';
-import {STEP_RULE} from '../../../../scenario/step-rule-words';
+import {STEP_RULE} from '../../../../scenario/step-point-words';
 import {groupedBy} from '../../../../system/grouped-by';
 import {sumOf} from '../../../points/grade';
 import type {LabGrade} from '../../../points/grade';
