@@ -92,6 +92,22 @@ describe('one vote a term', () => {
     });
   });
 
+  it('is broken by a server that clears a vote after it has told the candidate', () => {
+    const story = history().at(5).stands('S1', 1).votes('S2', {for: 'S1'}).at(9);
+    expectFailure(() => story.does('S2', changed({votedFor: null})), {
+      kind: 'contract',
+      claim: 'S2 has votedFor null in term 1, though it voted for S1 in that term — a vote holds ' +
+        'for the whole term.',
+      facts: ['S2: voted for S1 in term 1, t=5ms', 'S2: set votedFor to null, t=9ms'],
+      source: '§5.2; Figure 2, "State"',
+    });
+  });
+
+  it('lets a server clear a vote and take it again within one input', () => {
+    history().stands('S1', 1).votes('S2', {for: 'S1'})
+      .does('S2', changed({votedFor: null}), changed({votedFor: 'S1'}));
+  });
+
   it('lets a crash take a vote that nobody was told of, and another be given', () => {
     history().stands('S1', 1).stands('S3', 1)
       .crashesWhileItDoes('S2', changed({currentTerm: 1, votedFor: 'S1'}))

@@ -4,13 +4,14 @@
  * Paper: §5.2; Figure 2, `votedFor`.
  * Promises: a vote counts as given when somebody was told, or while the server that holds it in
  * memory runs. One that was lost in a crash before anybody heard of it never happened.
+ * A vote that somebody was told of must stay in votedFor for the rest of its term.
  * Read next: synced-before-sent.ts.
  */
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ReportedState} from '../cluster/server-view';
 import type {ServerId} from '../../../raft/messages';
 import {EVERY_RULE} from '../../../world/lab-failure';
-import {broken} from './failures';
+import {broken, refuse} from './failures';
 
 interface Vote {
   readonly candidate: ServerId;
@@ -57,6 +58,10 @@ export function oneVote(isChecked = EVERY_RULE): RaftCheck {
       if (incarnation === 0 || vote === undefined || vote.candidate === state.votedFor) return;
       forgot(id, state, vote, atMs);
     },
+    inputDone({id, state: {currentTerm, votedFor}}, atMs) {
+      const vote = votedFor === null ? told.get(id)?.get(currentTerm) : undefined;
+      if (vote !== undefined) cleared(id, currentTerm, vote, atMs);
+    },
     sent(server, to, message, atMs) {
       if (message.type === 'RequestVoteResults' && message.voteGranted) {
         note(server.id, message.term, {candidate: to, atMs});
@@ -79,6 +84,18 @@ function forgot(
     source: '§5.2; Figure 2, "State"',
     text: 'votedFor is persistent state. A server that forgets its vote may give it again.',
     functions: ['persistence.restore', 'persistence.answer'],
+  });
+}
+
+function cleared(voter: ServerId, term: number, vote: Vote, atMs: number): never {
+  return refuse(`${voter} has votedFor null in term ${term}, though it voted for ` +
+    `${vote.candidate} in that term — a vote holds for the whole term.`, [
+    {who: voter, what: `voted for ${vote.candidate} in term ${term}`, atMs: vote.atMs},
+    {who: voter, what: 'set votedFor to null', atMs},
+  ], {
+    rule: 'keeps-its-vote', source: '§5.2; Figure 2, "State"',
+    text: 'A server that clears its vote can vote again in the same term. Then two candidates ' +
+      'can both win a majority.',
   });
 }
 

@@ -61,7 +61,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   state.votes`],
     ],
     caughtBy: ['loser', 'rival-3'],
-    says: /One vote per term is broken/,
+    says: /^S1 has votedFor null in term \d, though it voted for S1/,
   },
   'leader-new-term': {
     mistake: 'Enters a new term when it becomes leader.',

@@ -11,7 +11,25 @@ export const mutants = mutantsOf(5, 'election.ts', {
   const isUpToDate =`],
     ],
     caughtBy: ['rival-6'],
-    says: /^S1 has votedFor null — it must be S1/,
+    says: /^S1 has votedFor null in term 4, though it voted for S1/,
+  },
+  'forgets-its-vote-at-stale-results': {
+    mistake: 'Clears its vote when results of an earlier term arrive.',
+    harms: 'data',
+    edits: [
+      ['  observeTerm(server, results.term);', `
+  observeTerm(server, results.term);
+  if (results.term < state.currentTerm) state.votedFor = null;`],
+    ],
+    caughtBy: ['old-votes', 'count-9'],
+    says: /^S1 has votedFor null in term \d, though it voted for S1 in that term/,
+  },
+  'forgets-its-vote-at-a-stale-log': {
+    mistake: 'Clears its vote when it refuses a candidate whose log is behind.',
+    harms: 'data',
+    edits: [['  const isFree =', '  if (!isUpToDate) state.votedFor = null;\n  const isFree =']],
+    caughtBy: ['figure-8-e'],
+    says: /^S2 has votedFor null in term 4, though it voted for S1 in that term/,
   },
   'wins-at-once-with-half': {
     mistake: 'Takes its own vote for a majority of two servers, as soon as it stands.',
