@@ -108,6 +108,12 @@ lab(2, 'network', () => {
         'decoder', 'quarter', {times: 31, bytesAtMost: MIB, rule: NOT_KEPT});
       await framing.expectPush('decoder', 'quarter', [], NOT_KEPT);
       await framing.expectPush('decoder', first, [{message: {term: 1}}], NOT_KEPT);
+
+      await expectUndisturbed(framing, [{term: 1}], [first]);
+      framing.makeDecoder('other');
+      await framing.expectPush(
+        'decoder', bytes, [{error: {reason: 'oversize', bytes: 8 * MIB}}], REFUSED_AT_ONCE);
+      await framing.expectPush('other', first, [{message: {term: 1}}], OWN_STATE);
     });
   });
 

@@ -128,6 +128,24 @@ const unfinished = {body: new Uint8Array(0)};
     caughtBy: ['two-connections'],
     says: /returned not JSON .* — decoders of different connections must not share state\./,
   },
+  'decoders-share-what-they-skip': {
+    mistake: 'counts the bytes of an oversize frame in a variable of the module',
+    harms: 'data',
+    edits: [
+      ['  private bytesToSkip = 0;', `
+  private get bytesToSkip(): number {
+    return unread;
+  }
+
+  private set bytesToSkip(bytes: number) {
+    unread = bytes;
+  }
+`],
+      ['const LENGTH_BYTES = 4;', 'const LENGTH_BYTES = 4;\nlet unread = 0;'],
+    ],
+    caughtBy: ['oversize-not-kept'],
+    says: /returned no frame — decoders of different connections must not share state\./,
+  },
 
   // skip
   'oversize-joined': {
