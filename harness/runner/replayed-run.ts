@@ -186,13 +186,13 @@ function tokenOf(story: Story<AnyAct>): Token {
 
 /** Tells what has changed since the token was printed. */
 function newsAbout(token: Token, text: string, digest: string): readonly string[] {
-  const news: string[] = [];
-  if (!replaysExactly(token)) {
-    news.push(`The token is from kit ${token.version}, this is kit ${kitVersion()}: ` +
-      'the same seed may mean another run.');
+  if (token.version !== kitVersion()) {
+    const change = replaysExactly(token)
+      ? 'today\'s checks may end the run at another step' : 'the same seed may mean another run';
+    return [`The token is from kit ${token.version}, this is kit ${kitVersion()}: ${change}.`];
   }
   const written = writtenDigest(text);
-  if (written === digest) news.push('Same code: the same run.');
-  else if (written !== undefined) news.push('Your code changed since: the same faults, a new run.');
-  return news;
+  if (written === undefined) return [];
+  if (written === digest) return ['Same code: the same run.'];
+  return ['Your code changed since: the same faults, a new run.'];
 }

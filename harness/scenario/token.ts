@@ -53,7 +53,10 @@ export interface Token {
   readonly spared?: string;
 }
 
-/** Whether a token of this version brings back exactly the run that it was printed for. */
+/**
+ * Whether a token of this version takes the same steps as the run that it was printed for. Today's
+ * checks judge those steps, so a failing run may end sooner or later, or pass.
+ */
 export function replaysExactly(
   {version, lab, name}: Pick<Token, 'version' | 'lab' | 'name'>,
 ): boolean {
