@@ -15,7 +15,8 @@ const OUTAGE_MS = 65_000;
 lab(11, 'shards', () => {
   section('movers', 'one mover', () => {
     scenario('a shard moves with all that is in it', {
-      points: 0.3, name: 'moves', shards: 'G1 G2', about: ['nobody-keeps-what-left'],
+      points: 0.3, name: 'moves', shards: 'G1 G2',
+      about: ['nobody-keeps-what-left', 'right-group-is-asked'],
     }, async ({shards}) => {
       await shards.command(0, append('a'));
       await shards.move('M1', {0: 'G2'});

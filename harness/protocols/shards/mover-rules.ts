@@ -24,6 +24,9 @@ interface Broken {
   readonly functions: readonly string[];
 }
 
+/** Each request to a wrong group has a form of its own, because the harm differs. */
+const MISDIRECTED = {Freeze: 'freeze elsewhere', Install: 'install elsewhere', Drop: 'drop'};
+
 function hasValues({values}: LedgerShard): boolean {
   return [...values.values()].some(value => value !== null);
 }
@@ -41,9 +44,10 @@ export class MoverRules {
     const name = `shard ${asked.shard}`;
     // A mover that is late does no harm: every group knows by the number that it is.
     if (number <= current.number) return;
+    const stopsService = asked.type === 'Freeze' && group === current.shards[asked.shard];
     if (next?.number !== number) {
       this.refuse({
-        rule: 'next-before-moves',
+        rule: 'next-before-moves', ...next === null && stopsService && {form: 'unannounced'},
         claim: `${mover} asks ${group} to ${verb} ${name} for configuration ${number}, which is ` +
           'not known as the next one — it must first be stored in the register as next',
         why: 'If this mover crashes now, nobody knows what it was doing.',
@@ -53,8 +57,10 @@ export class MoverRules {
     const [from, to] = [current.shards[asked.shard]!, next.shards[asked.shard]!];
     const right = asked.type === 'Install' ? to : from;
     if (group !== right || from === to) {
+      const form = stopsService ? 'frozen to stay' : MISDIRECTED[asked.type];
+      if (!this.isChecked('right-group-is-asked', form)) return;
       this.refuse({
-        rule: 'right-group-is-asked', form: from === to ? 'stays' : verb,
+        rule: 'right-group-is-asked', form,
         claim: `${mover} asks ${group} to ${verb} ${name} — in configuration ${number} it ` +
           (from === to ? `stays where it is, at ${from}` : `goes from ${from} to ${to}`),
         why: 'Each shard that changes its group is frozen and dropped by the old one, and ' +

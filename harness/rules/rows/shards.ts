@@ -119,6 +119,12 @@ export const SHARD_RULES = {
     hint: 'Does changeTo write the next configuration to the register, and check that the write ' +
       'succeeded, before it moves any shard? Does it use the number of the `next` that it has ' +
       'read, which may differ from `wanted`?',
+    cases: [
+      {
+        form: /^unannounced$/, harm: 'data',
+        when: 'a shard is frozen while the register names no next configuration',
+      },
+    ],
   },
   'nobody-keeps-what-left': {
     title: 'A mover leaves a copy of a shard with its old group',
@@ -179,6 +185,16 @@ export const SHARD_RULES = {
     harm: 'progress',
     hint: 'Does changeTo skip the shards whose group does not change? Does moveShard freeze and ' +
       'drop at the old group, and install at the new one?',
+    cases: [
+      {
+        form: /^(?:frozen to stay|install elsewhere)$/, harm: 'data',
+        when: 'the mover freezes a shard that stays, or delivers one to the wrong group',
+      },
+      {
+        form: /^freeze elsewhere$/, harm: 'nothing',
+        when: 'the mover only asks a group to freeze a shard that is not there',
+      },
+    ],
   },
   'same-answer-to-each-mover': {
     title: 'A group hands over missing or wrong data for a shard',

@@ -61,12 +61,18 @@ describe('the points that mutants keep', () => {
       'd-keeps-an-input': '7d',
       // Each of these resembles a harmless variant, so a relaxed rule would free it first.
       'decoders-share-their-place': '2',
+      'decoders-share-what-they-skip': '2',
       'stores-in-the-old-term': '3',
       'leader-forgets-its-vote': '5',
+      'forgets-its-vote-at-a-stale-log': '5',
       'wins-at-once-with-half': '5',
       'claims-a-later-term-and-one-less': '5',
       'd-answers-the-latest-call': '7d',
       'd-drops-messages-and-answers-early': '7d',
+      'G-gives-its-sessions-away': '11',
+      'M-says-nothing-before': '11',
+      'M-moves-all': '11',
+      'M-freezes-at-the-new-group': '11',
     };
     for (const [id, lab] of Object.entries(labsById)) {
       it(`for ${id} in lab ${lab}`, async () => {

@@ -76,7 +76,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-says-nothing-before': {
     mistake: 'moves shards before the register names the next configuration',
-    harms: 'progress',
+    harms: 'data',
     edits: [['      await configurations.write({current, next: wanted}, version);\n      continue;',
              '      for (const [shard, to] of wanted.shards.entries()) {\n' +
              '        const from = current.shards[shard]!;\n' +
@@ -124,10 +124,24 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-moves-all': {
     mistake: 'moves shards that stay where they are',
-    harms: 'progress',
+    harms: 'data',
     edits: [['      if (from !== to) await', '      await']],
     caughtBy: ['others-are-served'],
     says: /in configuration 2 it stays where it is/,
+  },
+  'M-freezes-at-the-new-group': {
+    mistake: 'asks the new group for the shard, gets nothing, and takes the move for finished',
+    harms: 'data',
+    edits: [['freeze(from, shard', 'freeze(to, shard']],
+    caughtBy: ['moves'],
+    says: /asks G2 to freeze shard 0 — in configuration 2 it goes from G1 to G2/,
+  },
+  'M-installs-at-the-old-group': {
+    mistake: 'brings a shard back to its old group, and then drops it there',
+    harms: 'data',
+    edits: [['install(to, shard', 'install(from, shard']],
+    caughtBy: ['moves'],
+    says: /asks G1 to install shard 0 — in configuration 2 it goes from G1 to G2/,
   },
   'M-gives-up-installing': {
     mistake: 'waits a minute for the next group, and then throws',
