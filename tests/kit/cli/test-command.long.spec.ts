@@ -164,6 +164,14 @@ describe('a failure', () => {
     expect(again.out).to.include('Same code: the same run.');
   });
 
+  it('warns that today\'s checks judge the token of an earlier release', () => {
+    const token = /npx flotilla replay (\S+)-v/.exec(first.out)?.[1] ?? '';
+
+    const {out} = flotilla(['replay', `${token}-v0.10.0`, '--subject', mine.path]);
+
+    expect(out).to.match(/from kit 0\.10\.0, .*: today's checks may end the run at another step/);
+  });
+
   it('prints the whole command that tells more of the same tests', () => {
     const subject = shellOption('--subject', mine.path);
 
