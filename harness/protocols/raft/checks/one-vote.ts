@@ -59,8 +59,7 @@ export function oneVote(isChecked = EVERY_RULE): RaftCheck {
       forgot(id, state, vote, atMs);
     },
     inputDone({id, state: {currentTerm, votedFor}}, atMs) {
-      const vote = votedFor === null ? told.get(id)?.get(currentTerm) : undefined;
-      if (vote !== undefined) cleared(id, currentTerm, vote, atMs);
+      if (votedFor === null) expectNoVote(id, currentTerm, told.get(id)?.get(currentTerm), atMs);
     },
     sent(server, to, message, atMs) {
       if (message.type === 'RequestVoteResults' && message.voteGranted) {
@@ -87,8 +86,9 @@ function forgot(
   });
 }
 
-function cleared(voter: ServerId, term: number, vote: Vote, atMs: number): never {
-  return refuse(`${voter} has votedFor null in term ${term}, though it voted for ` +
+function expectNoVote(voter: ServerId, term: number, vote: Vote | undefined, atMs: number): void {
+  if (vote === undefined) return;
+  refuse(`${voter} has votedFor null in term ${term}, though it voted for ` +
     `${vote.candidate} in that term — a vote holds for the whole term.`, [
     {who: voter, what: `voted for ${vote.candidate} in term ${term}`, atMs: vote.atMs},
     {who: voter, what: 'set votedFor to null', atMs},
