@@ -12,7 +12,9 @@ import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
-import {findHiddenStudents, listOwnerOptions} from '../people/moodle-download';
+import {
+  findHiddenStudents, GIVE_WORKSHEET, hasMoodleName, listOwnerOptions,
+} from '../people/moodle-download';
 import {areSamePeople} from '../people/declared-teams';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
@@ -20,6 +22,7 @@ import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
+import {isAnonymous} from '../reports/anonymous-view';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, unlessConfirmed,
@@ -76,8 +79,11 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       submission: gradesByPerson.get(person)?.submission,
     }));
   const hidden = findHiddenStudents(grades);
+  const unlisted =
+    listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person));
+  const anonymous = unlisted.filter(({submission = ''}) => isAnonymous({submission}));
   const strangers = listingMatter('Handed in, but not in students.csv',
-    listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person)),
+    unlisted.filter(item => !anonymous.includes(item)),
     ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
   const leavers = listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades))
     .flatMap(({people, shown}) => {
@@ -95,6 +101,7 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     ...listed.size === 0 ? asHarmless([ofEmptyList]) : strangers.map(matter =>
       ({...matter, text: `${matter.text}. Add them there, or name their students with ${
         listOwnerOptions(grades.people)}`})),
+    ...listed.size === 0 ? [] : findWaitingForNames(anonymous, grades),
     ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
       'takes their points', listItems(person => hidden.has(person)),
     ['name is hidden by Moodle', 'names are hidden by Moodle'],
@@ -103,6 +110,20 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       `${adviseConfirming('if they have left,', grades)})`, leavers,
     ['student was taken off students.csv', 'students were taken off students.csv'], IN_TEXT),
   ];
+}
+
+/** A roster would end the anonymity, so the remedy is not that for other strangers. */
+function findWaitingForNames(
+  all: readonly MatterItem[], {rowOf, grades}: ClassGrades,
+): readonly Matter[] {
+  const labsByName = new Map(grades.map(grade =>
+    [grade.submission, rowOf(grade)?.handIns.flatMap(({assignment}) => assignment) ?? []]));
+  const items = all.map(item => ({...item, labs: labsByName.get(item.submission ?? '') ?? []}));
+  const isOfMoodle = hasMoodleName(items.map(({submission = ''}) => submission));
+  const remedy = isOfMoodle ? `Grade the download again, and give ${GIVE_WORKSHEET}`
+    : 'Once Canvas shows the names, download the submissions and grade them again';
+  return listingMatter('These submissions are anonymous, so no gradebook takes their points yet',
+    items, ['submission is anonymous', 'submissions are anonymous'], remedy);
 }
 
 /** An empty entry in the policy's students, "ID": {}, says so too. */
@@ -158,8 +179,9 @@ export function findTimeMatters(
       shown: `${submission} (lab ${lab})`, submission, labs: [lab],
       facts: [hasExtension, labs.find(graded => graded.lab === lab)?.checksum],
     }));
+    const options = own.some(({grade}) => isAnonymous(grade)) ? '--at' : '--roster or --at';
     const what = `Canvas marks these late but gives no time, so ${guess} (to give the times, ` +
-      `${canConfirm(grades) ? 'repeat course grade' : 'grade again'} with --roster or --at)`;
+      `${canConfirm(grades) ? 'repeat course grade' : 'grade again'} with ${options})`;
     const words = [`submission is ${late}`, `submissions are ${late}`] as const;
     return confirmableByLab('unknown time', items, {what, words}, grades);
   });

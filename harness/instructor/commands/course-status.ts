@@ -9,9 +9,9 @@ import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {describeTeamSizes} from '../course-folder/course-teams';
-import type {Grade} from '../points/grade';
 import {momentInWords} from '../points/lateness';
 import {worthOf} from '../points/policy';
+import {listClassRows} from '../reports/anonymous-view';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
@@ -64,7 +64,7 @@ export function statusLines(course: CourseFolder): readonly string[] {
     ...matters.filter(({isHarmless}) => isHarmless)
       .map(matter => `${describeMatter(matter)} [${NO_OBSTACLE}]`),
   ];
-  const students = counted(countStudents(everybodyIn(grades)), 'student');
+  const students = counted(listClassRows(grades).countClass(), 'student');
   return [
     `${course.name}: ${[students, ...describeTeamSizes(course)].join('; ')}`, '',
     ...labTable(course, grades), '',
@@ -73,15 +73,12 @@ export function statusLines(course: CourseFolder): readonly string[] {
   ];
 }
 
-function everybodyIn({grades, unreached = []}: ClassGrades): readonly Grade[] {
-  return [...grades, ...unreached];
-}
-
 function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] {
   const {policy, studentKitFolder} = course;
   const releases = listReleases(studentKitFolder);
+  const classRows = listClassRows(grades);
   const countsByLab =
-    new Map(grades.labs.map(({lab}) => [lab, countLabStates(everybodyIn(grades), [lab])]));
+    new Map(grades.labs.map(({lab}) => [lab, countLabStates(classRows.listRows([lab]), [lab])]));
   const rareStates = LAB_STATES
     .filter(state => state !== 'graded' && state !== 'handed in nothing')
     .filter(state => [...countsByLab.values()].some(counts => counts.has(state)));

@@ -14,6 +14,7 @@ import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
 import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
+import {listClassRows} from '../reports/anonymous-view';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
@@ -130,9 +131,11 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
 
 /** A column has been begun once anybody has a mark in it. */
 function findColumnGaps(grades: ClassGrades): readonly Matter[] {
+  const rows = listClassRows(grades);
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
     const lab = grades.run.policy.columns?.[name]?.lab;
     const unmarked = listSheetStudents(grades)
+      .filter(({grade}) => lab === undefined || rows.hasRow(grade, lab))
       .filter(({grade}) => lab === undefined || grade.excused?.includes(lab) !== true)
       .filter(({grade}) => columnPoints(grade, name) === undefined);
     if (unmarked.length === 0) return [];

@@ -5,6 +5,7 @@
  */
 import type {ClassGrades} from '../points/class-grades';
 import type {Entry} from '../points/entries';
+import {gradeForStaff} from '../reports/anonymous-view';
 import {countStudents} from '../reports/lab-states';
 import {rankClassMistakes} from '../reports/mistakes';
 
@@ -17,7 +18,7 @@ export interface SheetMistake {
 
 /** The most common comes first. A mistake that has a comment stays, even if nobody makes it. */
 export function listSheetMistakes(grades: ClassGrades, lab: number): readonly SheetMistake[] {
-  const made = rankClassMistakes(grades.grades, lab)
+  const made = rankClassMistakes(grades.grades.map(gradeForStaff), lab)
     .map(({id, title, grades: own}) => ({id, title, count: countStudents(own)}))
     .sort((a, b) => b.count - a.count);
   const {entries} = grades;

@@ -14,6 +14,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {earnedPoints, roundPoints} from '../points/grade';
 import type {Grade} from '../points/grade';
 import type {Entry, Subject} from '../points/entries';
+import {gradeForStaff, listClassRows} from '../reports/anonymous-view';
 import {plainKey} from '../reports/formats/name-keys';
 import {oneLine} from '../reports/formats/plain-text';
 import {labState} from '../reports/lab-states';
@@ -111,13 +112,18 @@ function makeMistakeRows(grades: ClassGrades, {lab, sheet}: SheetPlan): readonly
 
 /** @throws WrongUse */
 function chooseStudents(grades: ClassGrades, {lab, section}: SheetPlan): readonly SheetStudent[] {
-  const all = sortForMarking(grades, listSheetStudents(grades), lab);
+  const rows = listClassRows(grades);
+  const students = listSheetStudents(grades).filter(({grade}) => rows.hasRow(grade, lab));
+  const all = sortForMarking(grades, students, lab);
   if (section === undefined) return all;
   const sectionsOf = ({person}: SheetStudent): readonly string[] =>
     listSectionNames(person.student);
   const chosen = all
     .filter(student => sectionsOf(student).map(plainKey).includes(plainKey(section)));
   if (chosen.length > 0) return chosen;
+  if (rows.hidesNames(lab)) {
+    throw new WrongUse(`lab ${lab} is anonymous, so its students' tutor groups are not known`);
+  }
   const known = [...new Set(all.flatMap(sectionsOf))];
   const advice = known.length === 0 ? 'students.csv has no column "section"'
     : `there are ${nameList(known)}`;
@@ -142,7 +148,7 @@ function makeStudentRow(
       section,
       submission: nameSubmission(grades, student, lab),
       tests: earnedPoints(grade, lab),
-      problem: describeFirstProblem(grade, lab, titleById),
+      problem: describeFirstProblem(gradeForStaff(grade), lab, titleById),
     },
   };
 }

@@ -10,6 +10,7 @@ import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
+import {pairForStaff} from './anonymous-view';
 import type {Excerpt, Findings, PairFinding, PairSide} from './findings';
 import {plainCell} from './formats/plain-text';
 import type {Matter} from './formats/report-maker';
@@ -40,6 +41,8 @@ export interface StandingPair extends ListedPair {
   readonly regions: PairFinding['regions'];
   /** The name of its file in findings/. */
   readonly file: string;
+  /** True if its regions have no code, because a side is anonymous. */
+  readonly isAnonymized?: true;
 }
 
 /** Maps a lab and a checksum to the grades that have it. A group appears once. */
@@ -58,7 +61,7 @@ export function listStandingPairs(
   // Two clones may both have compared a lab.
   const alike = groupedBy(pairs, ({labs, one, other, files}) =>
     JSON.stringify([labs, [one.name, other.name].sort(), files?.toSorted()]));
-  return [...alike.values()].map(([first]) => first!);
+  return [...alike.values()].map(([first]) => pairForStaff(first!));
 }
 
 /** A submission stands if it counts, or if it is the newest, as a late one may be. */

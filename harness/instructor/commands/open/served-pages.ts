@@ -2,7 +2,7 @@
  * Draws the report's pages from a course in memory. The staff's pages get the marking script.
  *
  * Promises: a name is only looked up among the pages, so no name reaches a file. A student's own
- * page has the same bytes as in results/.
+ * page has the same bytes as in results/, unless she is anonymous.
  * Read next: reports/html/html-report.ts; marking/page-script.ts.
  */
 import {computedOnce} from '../../../system/computed-once';
@@ -24,7 +24,9 @@ export type DrawPage = (name: string) => string | undefined;
 
 const MARKED_KINDS: readonly DrawnPage['kind'][] = ['class', 'mistake', 'student'];
 
-export function servedPages({course, grades}: CourseState, lab: number): DrawPage {
+export function servedPages(
+  {course, grades}: Pick<CourseState, 'course' | 'grades'>, lab: number,
+): DrawPage {
   const {run: {kit, policy}, whole, unreached} = grades;
   const reported = reportedCourse(course);
   const context = {

@@ -6,7 +6,8 @@
 import {structuredPatch} from 'diff';
 import {findLab} from '../../../scenario/labs';
 import {entryFiles} from '../../../scenario/own-imports';
-import {hidesCode} from '../../reports/html/code/submitted-code';
+import {HIDDEN_CODE} from '../../reports/anonymous-grade';
+import {isAnonymous} from '../../reports/anonymous-view';
 import {findOutdatedIn} from './doubts';
 import {MarkedLab} from './marked-lab';
 import type {MarkingSource} from './marked-lab';
@@ -20,9 +21,7 @@ export function listCodeChanges(source: MarkingSource, key: SubjectKey): readonl
   const marked = new MarkedLab(source);
   const owner = marked.find(key);
   if (owner?.student === undefined) return [];
-  if (hidesCode(owner.student.grade)) {
-    return [makeNote('The code is not shown while names are hidden.')];
-  }
+  if (isAnonymous(owner.student.grade)) return [makeNote(HIDDEN_CODE)];
   const checksums = new Set(listFields(marked, owner)
     .map(findOutdatedIn)
     .flatMap(mark => (mark?.cause === 'other submission' ? mark.basis.checksum! : [])));

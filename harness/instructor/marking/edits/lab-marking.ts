@@ -6,11 +6,12 @@
  */
 import {listedSections, splitSection} from '../../people/listed-sections';
 import {settledPoints} from '../../points/grade';
+import {isAnonymous} from '../../reports/anonymous-view';
 import {oneLine} from '../../reports/formats/plain-text';
 import {listSheetMistakes} from '../sheet-mistakes';
 import {sortForMarking} from '../sheet-students';
 import {listDoubts} from './doubts';
-import {isAnonymous, MarkedLab, RUBRIC_OWNER} from './marked-lab';
+import {MarkedLab, RUBRIC_OWNER} from './marked-lab';
 import type {MarkingSource, Owner, StudentOwner} from './marked-lab';
 import {findField, listEntries, listFields, readEntry, readValue} from './page-entries';
 import type {
@@ -80,7 +81,7 @@ function listStudent(marked: MarkedLab, owner: StudentOwner, rule: UnmarkedRule)
   return {
     key, label,
     submission: student.grade.submission,
-    sections: isAnonymous(student) ? []
+    sections: isAnonymous(student.grade) ? []
       : listedSections(student.person.student).flatMap(splitSection),
     isUnmarked: rule.isUnmarked(owner),
     ...file !== undefined && {file},

@@ -9,13 +9,13 @@ import {findLab} from '../../../scenario/labs';
 import type {GradedTexts} from '../../../submission/checksum';
 import {computedOnce} from '../../../system/computed-once';
 import type {Place} from '../../journal/edits';
-import {ANONYMOUS} from '../../people/people';
 import type {ClassGrades} from '../../points/class-grades';
 import {RUBRIC} from '../../points/entries';
 import type {Subject} from '../../points/entries';
 import {studentLabel} from '../../points/point-changes';
 import {worthOf} from '../../points/policy';
 import {digestOfFile, isInPlace} from '../../points/staff-comments';
+import {gradeForStaff, isAnonymous, listClassRows} from '../../reports/anonymous-view';
 import {oneLine} from '../../reports/formats/plain-text';
 import {fileNamesOf} from '../../reports/html/file-names';
 import {findMistakes} from '../../reports/mistakes';
@@ -55,10 +55,6 @@ export interface StudentOwner extends Owner {
 
 export const RUBRIC_OWNER: Owner =
   {key: RUBRIC_KEY, label: 'Rubric', subject: RUBRIC, checksum: ''};
-
-export function isAnonymous({names: [name = '']}: SheetStudent): boolean {
-  return ANONYMOUS.test(name);
-}
 
 export class MarkedLab {
   readonly grades: ClassGrades;
@@ -101,9 +97,11 @@ export class MarkedLab {
   }
 
   ownerOfStudent(student: SheetStudent): StudentOwner {
+    const label =
+      isAnonymous(student.grade) ? this.labelAnonymous(student) : this.labelNamed(student);
     return {
       key: makeKey(listIdentities(student)[0]!),
-      label: oneLine(isAnonymous(student) ? this.labelAnonymous(student) : this.labelNamed(student)),
+      label: oneLine(label),
       subject: student.person,
       student,
       checksum: countingChecksum(student.grade, this.lab),
@@ -139,10 +137,8 @@ export class MarkedLab {
   }
 
   private listStudents(): readonly SheetStudent[] {
-    const all = listSheetStudents(this.grades);
-    const hidesNames = all.some(student => isAnonymous(student) && this.hasHandedIn(student));
-    return all.filter(student =>
-      !(hidesNames || isAnonymous(student)) || this.hasHandedIn(student));
+    const rows = listClassRows(this.grades);
+    return listSheetStudents(this.grades).filter(({grade}) => rows.hasRow(grade, this.lab));
   }
 
   private labelNamed(student: SheetStudent): string {
@@ -157,7 +153,7 @@ export class MarkedLab {
 
   private isMistake(id: string): boolean {
     if (this.grades.entries.all(id).length > 0) return true;
-    return this.grades.grades.some(({labs}) => labs.some(graded =>
+    return this.grades.grades.map(gradeForStaff).some(({labs}) => labs.some(graded =>
       graded.lab === this.lab && findMistakes(graded).some(made => made.id === id)));
   }
 }

@@ -10,6 +10,7 @@ import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {earnedPoints, pointsByHand, roundPoints, settledPoints, sumOf} from '../../points/grade';
 import type {Grade, LabGrade, Student} from '../../points/grade';
+import {gradeForStaff} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
 import {refusalSentences} from '../lab-states';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
@@ -30,7 +31,10 @@ type Column = readonly [
 
 export const gradesCsv: ReportMaker = {
   name: 'csv',
-  write: grades => new Map([['grades.csv', csvOf(grades)], [TOTALS_FILE, totalsCsv(grades)]]),
+  write(whole) {
+    const grades = whole.map(gradeForStaff);
+    return new Map([['grades.csv', csvOf(grades)], [TOTALS_FILE, totalsCsv(grades)]]);
+  },
 };
 
 /** An update of the kit must move no column, so a new one goes to the very end of this table. */

@@ -16,6 +16,7 @@ import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import {worthOf} from '../../points/policy';
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
+import {isAnonymous} from '../anonymous-view';
 import {IN_TEXT, summarizeItems} from '../matters';
 import {decideCell} from './cells';
 import type {Decision} from './cells';
@@ -49,8 +50,9 @@ export function importFile(grades: readonly Grade[], context: ReportContext): st
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
+  const roster = unknown.some(isAnonymous) ? '' : ', or else a roster (--roster)';
   const remedy = hasMoodleName(unknown.map(({submission}) => submission))
-    ? `Grade the download again, and give ${GIVE_WORKSHEET}, or else a roster (--roster)`
+    ? `Grade the download again, and give ${GIVE_WORKSHEET}${roster}`
     : 'Give the e-mails in the class list or in a roster (--roster)';
   if (unknown.length > 0) {
     const gist = summarizeItems(unknown.map(({submission}) => ({submission})),

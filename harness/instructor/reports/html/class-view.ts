@@ -1,7 +1,8 @@
 /**
  * A class as its pages see it: each submission with its file and its flags.
  *
- * Read next: class/class-page.ts.
+ * Promises: its grades, flags and matters have passed through the anonymous view.
+ * Read next: ../anonymous-view.ts; class/class-page.ts.
  */
 import {allLabs} from '../../../scenario/labs';
 import {groupedBy} from '../../../system/grouped-by';
@@ -9,6 +10,8 @@ import type {Grade, LabGrade} from '../../points/grade';
 import {courseMoment, labClock} from '../../points/lateness';
 import {DEFAULT_POLICY, worthOf} from '../../points/policy';
 import type {Policy} from '../../points/policy';
+import type {StaffGrade} from '../anonymous-grade';
+import {ClassRows, flagsForStaff, matterForStaff} from '../anonymous-view';
 import type {Matter, ReportContext} from '../formats/report-maker';
 import type {Progress} from './class/progress-part';
 import {fileNamesOf} from './file-names';
@@ -18,7 +21,7 @@ import type {Content} from './markup';
 import {brief, html, joined, pointsText} from './markup';
 
 export interface Entry {
-  readonly grade: Grade;
+  readonly grade: StaffGrade;
   /** Of its page, without folder and ending; empty while it has none. */
   readonly file: string;
   /** A word such as the student's id. It is set only if somebody else has the same name. */
@@ -45,8 +48,8 @@ export interface ClassView {
   readonly progress?: Progress;
   /** In the order of the run. */
   readonly entries: readonly Entry[];
-  /** These students have no entry yet, and are only counted. */
-  readonly unreached?: readonly Grade[];
+  /** These include the students who have no entry yet, and are only counted. */
+  readonly rows: ClassRows;
   /** Labs that anybody was graded or refused in, in order. */
   readonly labs: readonly ViewedLab[];
   /** A flag that all have says something about the run, not about a submission. */
@@ -59,6 +62,7 @@ export function viewOf(
 ): ClassView {
   const {kit, policy, course, matters = [], latestLabs = [], unreached = []} = context;
   const files = fileNamesOf(grades.map(({submission}) => submission));
+  const rows = new ClassRows([...grades, ...unreached]);
   const distinctions = distinguishNamesakes([...grades, ...unreached]);
   const markedLabs = grades.map(grade => context.findMarkedLabs?.(grade) ?? []);
   const flags = grades.map(grade => context.findFlags?.(grade) ?? flagsOf(grade));
@@ -68,19 +72,25 @@ export function viewOf(
     .map(lab => [lab.lab, lab] as const));
   const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
-  return {
-    courseName: course?.name, kit, matters, rubric: context.rubric,
-    latestLabs: latest.length > 0 ? latest : [...labs.keys()],
-    entries: grades.map((grade, position) => ({
-      grade, file: files[position] ?? '', distinction: distinctions.get(grade),
-      flags: (flags[position] ?? []).filter(({kind}) => !isWeak || kind !== 'sandbox'),
+  const entries = grades.flatMap((whole, position) => {
+    if (!rows.hasAnyRow(whole, [...labs.keys()])) return [];
+    const grade = rows.show(whole);
+    const own = flags[position]!.filter(({kind}) => !isWeak || kind !== 'sandbox');
+    return {
+      grade, file: files[position] ?? '', distinction: distinctions.get(whole),
+      flags: flagsForStaff(own, grade),
       settledFlags: listSettledFlags(grade, markedLabs[position]!),
-    })),
+    };
+  });
+  return {
+    courseName: course?.name, kit, entries, rows, rubric: context.rubric,
+    matters: matters.map(matterForStaff),
+    latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
       const due = policy?.labs[lab.lab]?.due;
       return due === undefined ? lab : {...lab, due};
     }),
-    common, unreached,
+    common,
   };
 }
 

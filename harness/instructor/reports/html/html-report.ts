@@ -10,6 +10,7 @@ import {computedOnce} from '../../../system/computed-once';
 import {groupedBy} from '../../../system/grouped-by';
 import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
+import {gradeForStaff, isAnonymous, matterForStaff} from '../anonymous-view';
 import {makeContent, makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, Matter, ReportContext} from '../formats/report-maker';
 import {rankClassMistakes} from '../mistakes';
@@ -26,6 +27,7 @@ import {mistakePage} from './class/mistake-page';
 import type {Progress} from './class/progress-part';
 import {hasRunForClass, runPage} from './class/run-page';
 import {SubmittedCode} from './code/submitted-code';
+import {fileNamesOf} from './file-names';
 import {feedbackPage, sharedPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
 
@@ -38,7 +40,8 @@ export const htmlReport = makerInTurn('html', function* write(grades, context) {
   const ofAllLabs = scopeOf(view, view.labs.map(({lab}) => lab));
   for (const [name, make] of classFiles(view, ofAllLabs)) yield [name, make()];
   for (const mistake of ofAllLabs.mistakes) yield* mistakeFiles(mistake, {view, context, setting});
-  yield* studentFiles(view, context, setting);
+  yield* staffFiles(view, context, setting);
+  yield* feedbackFiles(grades, context, setting);
 });
 
 export interface DrawnPage {
@@ -48,6 +51,7 @@ export interface DrawnPage {
 
 /**
  * Returns a function that draws one page of the report, such as 'report/all.html', and no other.
+ * The staff read these pages, so an anonymous student's feedback comes from the anonymous view too.
  *
  * @param findMatters is slow, so it is called only for a page of the class.
  */
@@ -56,7 +60,9 @@ export function pagesOnDemand(
 ): (name: string) => DrawnPage | undefined {
   const view = viewOf(grades, context);
   const setting = pageSetting(context);
-  const studentPages = new Map(studentFiles(view, context, setting));
+  const ofStaff = {...context, whole: (grade: Grade) => gradeForStaff(wholeOf(grade, context))};
+  const studentPages =
+    new Map([...staffFiles(view, context, setting), ...feedbackFiles(grades, ofStaff, setting)]);
   const ofAllLabs = computedOnce(() => scopeOf(view, view.labs.map(({lab}) => lab)));
   return name => {
     const ofStudent = studentPages.get(name);
@@ -72,7 +78,8 @@ export function pagesOnDemand(
       return {kind: isRun ? 'run' : 'mistake', text: String(makeContent(file))};
     }
     if (!new Map(classFiles(view, ofAllLabs())).has(name)) return undefined;
-    const classPages = new Map(classFiles({...view, matters: findMatters()}, ofAllLabs()));
+    const matters = findMatters().map(matterForStaff);
+    const classPages = new Map(classFiles({...view, matters}, ofAllLabs()));
     return {kind: 'class', text: classPages.get(name)!()};
   };
 }
@@ -139,7 +146,8 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
   readonly view: ClassView; readonly context: ReportContext; readonly setting: PageSetting;
 }): Generator<ReportFile> {
   const withTexts = (made: MadeMistake): MadeMistake => {
-    const {scenarios} = wholeOf(made.grade, context).labs.find(({lab}) => lab === mistake.lab)!;
+    const {labs} = view.rows.show(wholeOf(made.grade, context));
+    const {scenarios} = labs.find(({lab}) => lab === mistake.lab)!;
     const testsByName = new Map(scenarios.map(test => [test.name, test]));
     return {...made, failures: made.failures.map(({name}) => testsByName.get(name)!)};
   };
@@ -170,25 +178,34 @@ function describeLink(entry: Entry | undefined): unknown {
 }
 
 /** Neighbours follow tutor groups and names, so a change of points changes nobody else's page. */
-function* studentFiles(
-  {entries, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
+function* staffFiles(
+  {entries, rows, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
 ): Generator<ReportFile> {
   const entriesBySection = groupedBy(entries, ({grade}) => sectionsOf(grade)[0] ?? '');
   const ordered = [...entriesBySection.values()].flat();
   for (const [position, entry] of ordered.entries()) {
     const {grade, file, flags} = entry;
     const [previous, next] = [ordered[position - 1], ordered[position + 1]];
-    const asked = context.questions?.get(grade.submission);
+    // Questions quote the code.
+    const asked = isAnonymous(grade) ? undefined : context.questions?.get(grade.submission);
     const ofStaff = JSON.stringify([...[previous, entry, next].map(describeLink), asked, flags]);
-    const whole = computedOnce(() => wholeOf(grade, context));
+    const whole = (): Grade => rows.show(wholeOf(grade, context));
     yield [`report/submissions/${file}.html`, {
       inputs: [grade, courseName, ofStaff],
       make: () => staffPage({...entry, grade: whole()}, {...setting, previous, next, asked}),
     }];
+  }
+}
+
+function* feedbackFiles(
+  grades: readonly Grade[], context: ReportContext, setting: PageSetting,
+): Generator<ReportFile> {
+  const files = fileNamesOf(grades.map(({submission}) => submission));
+  for (const [position, grade] of grades.entries()) {
     if (grade.held !== undefined) continue;
-    yield [feedbackFile(file), {
-      inputs: [grade, courseName],
-      make: () => feedbackPage(whole(), setting),
+    yield [feedbackFile(files[position]!), {
+      inputs: [grade, context.course?.name ?? ''],
+      make: () => feedbackPage(wholeOf(grade, context), setting),
     }];
   }
 }

@@ -4,7 +4,7 @@
  * Read next: ../similar-pairs.ts.
  */
 import {groupedBy} from '../../../system/grouped-by';
-import {ANONYMOUS} from '../../people/people';
+import {HIDDEN_CODE} from '../anonymous-grade';
 import {FINDINGS} from '../findings';
 import type {Excerpt} from '../findings';
 import {NO_VERDICT, sharePercent} from '../similar-pairs';
@@ -15,7 +15,6 @@ import {page} from './page';
 
 const NAME_LENGTH_MAX = 80;
 const CODE_SIZE_MAX = {lines: 100, columns: 200};
-const HIDDEN_CODE = html`<p>The code is not shown while names are hidden.</p>`;
 const REPEATED_CODE = html`<p>These are the same files as in the pair above.</p>`;
 const STYLE = `
 main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; padding: 16px 24px; }
@@ -46,10 +45,9 @@ function drawPair(
   const {labs, files, regions} = pair;
   const [one, other] = [pair.one, pair.other].map(({name}) => brief(name, NAME_LENGTH_MAX));
   const place = files === undefined ? '' : `, in ${brief(files.join(' and '), NAME_LENGTH_MAX)}`;
-  // Code often names its author.
-  const isHidden = [pair.one, pair.other].some(({name}) => ANONYMOUS.test(name));
-  const stretches = isHidden ? HIDDEN_CODE : regions.map(region => html`<div class="sides">${
-    drawExcerpt(one!, region.one)}${drawExcerpt(other!, region.other)}</div>\n`);
+  const stretches = pair.isAnonymized ? html`<p>${HIDDEN_CODE}</p>`
+    : regions.map(region => html`<div class="sides">${
+      drawExcerpt(one!, region.one)}${drawExcerpt(other!, region.other)}</div>\n`);
   return html`<details class="pair"${constant(isOpen ? ' open' : '')}><summary><b><bdi
 translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
 <span class="quiet">${

@@ -31,8 +31,8 @@ export interface ClassScope {
   readonly mistakes: readonly ClassMistake[];
 }
 
-export function classPage(view: ClassView, scope: ClassScope): string {
-  const {entries, progress, kit} = view;
+export function classPage(whole: ClassView, scope: ClassScope): string {
+  const {entries, rows, progress, kit} = whole;
   const renewal = progress !== undefined && !progress.isStopped ? [RENEWAL_SCRIPT] : [];
   if (entries.length === 0) {
     return page({
@@ -40,6 +40,7 @@ export function classPage(view: ClassView, scope: ClassScope): string {
       main: html`<h1>How the class did</h1>${progressPart(progress)}`,
     });
   }
+  const view = {...whole, entries: entries.filter(({grade}) => rows.hasAnyRow(grade, scope.labs))};
   const {headline, details} = summariseClass(view, scope);
   return page({
     kit, ...classHeader(view, {lab: scope.lab, isAll: scope.labs.length === view.labs.length}),
@@ -50,7 +51,7 @@ export function classPage(view: ClassView, scope: ClassScope): string {
     main: html`<h1>${headline}</h1>
 <p class="lead">${details}</p>${progressPart(progress)}
 <div class="answers"><div>${mistakeList(view, scope)}${rubricPart(view, scope)}</div>
-<div>${pointsChart(view, scope)}${uploadBox(view, scope)}</div></div>
+<div>${pointsChart(view, scope)}${uploadBox(whole, scope)}</div></div>
 <section aria-labelledby="submissions"><div class="table-head"><h2 id="submissions"
 >All submissions</h2>${filters(view, scope.lab)}</div>
 ${classTable(view, scope)}</section>

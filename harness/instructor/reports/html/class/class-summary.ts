@@ -16,13 +16,20 @@ import type {ClassScope} from './class-page';
 import {CHART_SCORES_MIN, histogram} from './histogram';
 import {countAffected, leadingMistakes} from './mistake-list';
 
+const APART = 'While names are hidden, a student has a further row for each anonymous lab. The ' +
+  'page of each lab has its figures.';
+
 export interface ClassSummary {
   readonly headline: string;
   readonly details: string;
 }
 
 export function summariseClass(view: ClassView, scope: ClassScope): ClassSummary {
-  const everybody = [...view.entries.map(({grade}) => grade), ...view.unreached ?? []];
+  const everybody = view.rows.listRows(scope.labs);
+  const classSize = view.rows.countClass();
+  if (countStudents(everybody) > classSize) {
+    return {headline: `${nameLabs(view, scope)}: ${countOf(classSize, 'student')}`, details: APART};
+  }
   const expected = everybody.filter(grade => !isExcused(grade, scope));
   const passing = countStudents(expected.filter(grade => passesEveryTest(grade, scope)));
   const students = countOf(countStudents(expected), 'student');

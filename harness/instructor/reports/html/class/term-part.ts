@@ -27,7 +27,7 @@ ${groupTable(view)}${againTable(entries)}${lateDays(entries)}</section>`;
 }
 
 function labRow({lab, title, pointsMost, due}: ViewedLab, view: ClassView): Content {
-  const {entries, unreached = []} = view;
+  const {entries, rows} = view;
   const graded = gradesIn(lab, entries);
   const grades = entries.map(({grade}) => grade);
   const points = pointsInLab(grades, lab);
@@ -36,7 +36,7 @@ function labRow({lab, title, pointsMost, due}: ViewedLab, view: ClassView): Cont
   const gained = again.filter(one => gainOf(one) > 0).length;
   return html`<tr><th scope="row">Lab ${lab} · ${brief(title, 60)}</th>
 <td class="when">${due === undefined ? '–' : momentInWords(due)}</td>
-<td>${labStatesInWords([...grades, ...unreached], [lab])}</td>
+<td>${labStatesInWords(rows.listRows([lab]), [lab])}</td>
 <td class="number">${points.length === 0 ? '–' : pointsText(averageOf(points))} of ${
   pointsText(pointsMost)}</td>
 <td class="number">${late}</td>

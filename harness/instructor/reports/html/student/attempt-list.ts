@@ -11,7 +11,6 @@ import type {Attempt, AttemptResult, LabAccount, Standing} from '../../../points
 import {courseMoment, coveredTime, daysInWords, labClock} from '../../../points/lateness';
 import type {LabClock} from '../../../points/lateness';
 import {labsInWords} from '../../remarks';
-import {hidesCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';
 import {folded} from '../page';
@@ -49,7 +48,7 @@ export function attemptList(grade: Grade, lab: number): Content {
     html`<p>${dueDateInWords(account, clock)}</p>`,
     items.length === 0 ? NOTHING : html`<ol class="attempts">${items}</ol>`,
     hidden,
-    forStaff ? staffAccount(forStaff, {clock, hidesNames: hidesCode(grade)}) : NOTHING,
+    forStaff ? staffAccount(forStaff, clock) : NOTHING,
   ], {isOpen: !isPlain});
 }
 

@@ -1,7 +1,6 @@
 /**
  * Tells staff whose extension, tutor group and excused days applied to a lab.
  *
- * Promises: it names nobody while the platform hides the students' names.
  * Read next: attempt-list.ts; points/account-sources.ts.
  */
 import type {
@@ -12,11 +11,6 @@ import type {LabClock} from '../../../points/lateness';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html} from '../markup';
 
-interface Wording {
-  readonly clock: LabClock;
-  readonly hidesNames: boolean;
-}
-
 const SOURCES: Readonly<Record<GrantedExtension['source'], string>> = {
   'policy': 'in the policy',
   'command': 'from course extend',
@@ -24,26 +18,26 @@ const SOURCES: Readonly<Record<GrantedExtension['source'], string>> = {
   'forgotten partner': 'that was kept when a partner was forgotten',
 };
 
-export function staffAccount(account: StaffAccount, wording: Wording): Content {
+export function staffAccount(account: StaffAccount, clock: LabClock): Content {
   const {members = [], withdrawals = [], lateCosts = []} = account;
   const lines = [
     ...withdrawals.map(({at, by = 'staff'}) =>
-      `An attempt was withdrawn by ${by} on ${courseMoment(at, wording.clock)}.`),
-    ...describeDates(account, wording), ...lateCosts, ...describeSpentTime(account, wording),
+      `An attempt was withdrawn by ${by} on ${courseMoment(at, clock)}.`),
+    ...describeDates(account, clock), ...lateCosts, ...describeSpentTime(account),
   ];
   if (lines.length === 0) return NOTHING;
-  if (members.length > 1) lines.unshift(`${namesInWords(members, wording)} were partners here.`);
+  if (members.length > 1) lines.unshift(`${members.join(' and ')} were partners here.`);
   const items = lines.map(line => html`<li>${brief(line, 600)}</li>`);
   return html`<div class="comment"><b>Only staff see this</b><ul>${items}</ul></div>`;
 }
 
-function describeDates(account: StaffAccount, wording: Wording): readonly string[] {
+function describeDates(account: StaffAccount, clock: LabClock): readonly string[] {
   const {classDueAt, tutorGroups = [], extensions = [], members = []} = account;
   if (tutorGroups.length + extensions.length === 0) return [];
   const lines = [
-    `The class has ${dateInWords(classDueAt, wording)}.`,
-    ...tutorGroups.map(group => describeTutorGroup(group, wording)),
-    ...extensions.map(extension => describeExtension(extension, wording)),
+    `The class has ${dateInWords(classDueAt, clock)}.`,
+    ...tutorGroups.map(group => describeTutorGroup(group, clock)),
+    ...extensions.map(extension => describeExtension(extension, clock)),
   ];
   if (tutorGroups.length > 0 && extensions.length > 0) {
     lines.push('An extension by days or hours is added to the latest date of these tutor groups.');
@@ -56,19 +50,19 @@ function describeDates(account: StaffAccount, wording: Wording): readonly string
   return lines;
 }
 
-function describeTutorGroup({name, dueAt, students}: TutorGroupDate, wording: Wording): string {
+function describeTutorGroup({name, dueAt, students}: TutorGroupDate, clock: LabClock): string {
   const members = students.length === 0
-    ? 'a member, by an earlier list or a roster' : namesInWords(students, wording);
+    ? 'a member, by an earlier list or a roster' : students.join(' and ');
   const subject = name === '' ? 'A student without a tutor group' : `The tutor group ${name}`;
-  return `${subject} has ${dateInWords(dueAt, wording)}. That concerns ${members}.`;
+  return `${subject} has ${dateInWords(dueAt, clock)}. That concerns ${members}.`;
 }
 
-function describeExtension({student, source, dueAt}: GrantedExtension, wording: Wording): string {
-  const holder = student === undefined ? 'this submission' : namesInWords([student], wording);
-  return `An extension ${SOURCES[source]} gives ${holder} ${dateInWords(dueAt, wording)}.`;
+function describeExtension({student, source, dueAt}: GrantedExtension, clock: LabClock): string {
+  const holder = student ?? 'this submission';
+  return `An extension ${SOURCES[source]} gives ${holder} ${dateInWords(dueAt, clock)}.`;
 }
 
-function describeSpentTime(account: StaffAccount, wording: Wording): readonly string[] {
+function describeSpentTime(account: StaffAccount): readonly string[] {
   const {spent, excusedStudents = []} = account;
   if (spent === undefined) return [];
   const {unit, excused, free, excusedDaysGiven} = spent;
@@ -78,7 +72,7 @@ function describeSpentTime(account: StaffAccount, wording: Wording): readonly st
   const lines = [`This lab used ${used.join(' and ')}.`];
   if (excused > 0) {
     const holder = excusedStudents.length === 0
-      ? 'this group' : namesInWords(excusedStudents, wording);
+      ? 'this group' : excusedStudents.join(' and ');
     lines.push(`The policy gives ${holder} ${countOf(excusedDaysGiven, 'excused day')} for the ` +
       'course. They are used first, and cover everybody in the same submission.');
   }
@@ -90,10 +84,6 @@ function describeFreeTime({unit, freeGiven, freeLeft}: SpentTime): string {
     `That leaves ${freeLeft} after this lab.`;
 }
 
-function dateInWords(dueAt: string | undefined, {clock}: Wording): string {
+function dateInWords(dueAt: string | undefined, clock: LabClock): string {
   return dueAt === undefined ? 'no due date' : `until ${courseMoment(dueAt, clock)}`;
-}
-
-function namesInWords(students: readonly string[], {hidesNames}: Wording): string {
-  return hidesNames ? countOf(students.length, 'member') : students.join(' and ');
 }

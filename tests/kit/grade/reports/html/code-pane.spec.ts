@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {summaryOf} from '../../../../../harness/instructor/reports/formats/summary';
 import {CodeFile} from '../../../../../harness/instructor/reports/html/code/code-file';
+import {pairForStaff} from '../../../../../harness/instructor/reports/anonymous-view';
 import {similarPage} from '../../../../../harness/instructor/reports/html/similar-page';
 import {readKitFile} from '../../../../../harness/parts/kit-files';
 import {readPlaces} from '../../../../../harness/report/failure-card';
@@ -105,7 +106,7 @@ describe('the code of a submission', () => {
     const pageFor = (...names: readonly string[]): string => similarPage(names.map(name => ({
       one: {name}, other: {name: 'ben'}, shared: 1, shareOfOne: 1, shareOfOther: 1, labs: [1],
       file: 'pair.json', regions: [{tokens: 1, one: excerpt, other: excerpt}],
-    })), '0.1.0');
+    })).map(pairForStaff), '0.1.0');
     expect(pageFor('ada', 'cleo').match(/by Ada/g), 'one for each side').to.have.length(2);
     expect(pageFor('anon_x9Yab')).to.not.include('by Ada');
   });

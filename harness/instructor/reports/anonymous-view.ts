@@ -1,0 +1,129 @@
+/**
+ * A class as the staff's pages and sheets see it while a platform hides names.
+ *
+ * Promises: a class without anonymous submissions is seen as it is. In a lab that has some, each
+ * student counts once, because only submissions have rows. A student's own feedback, the JSON
+ * results and the gradebooks do not come from here.
+ * Read next: anonymous-grade.ts; html/class-view.ts.
+ */
+import {definedFields} from '../../host/json';
+import {nameList} from '../people/name-list';
+import {ANONYMOUS} from '../people/people';
+import type {ClassGrades} from '../points/class-grades';
+import {studentsOf} from '../points/grade';
+import type {Grade} from '../points/grade';
+import {anonymizeFile, anonymizeGrade} from './anonymous-grade';
+import type {StaffGrade} from './anonymous-grade';
+import type {Matter} from './formats/report-maker';
+import {flagsOf} from './html/flags';
+import type {Flag} from './html/flags';
+import {countStudents, labState} from './lab-states';
+import type {StandingPair} from './similar-pairs';
+
+const WORD_BREAK = /[^\w-]+/;
+const HIDDEN_MATTER = 'The details may name a student, so only the terminal shows them. In a ' +
+  'course, run: course status';
+
+export function isAnonymous({submission}: Pick<Grade, 'submission'>): boolean {
+  return ANONYMOUS.test(submission);
+}
+
+export function gradeForStaff(grade: Grade): StaffGrade {
+  return isAnonymous(grade) ? anonymizeGrade(grade) : grade;
+}
+
+/** Says who has a row in which lab. An anonymous submission may be any listed student's. */
+export class ClassRows {
+  private readonly unmatched: ReadonlySet<string>;
+  private readonly anonymousLabs: ReadonlySet<number>;
+
+  /** @param everybody includes the students whom no run has reached. */
+  constructor(private readonly everybody: readonly Grade[]) {
+    const unmatched = everybody.filter(isUnmatched);
+    this.unmatched = new Set(unmatched.map(({submission}) => submission));
+    this.anonymousLabs = new Set(unmatched.flatMap(({labs, refusals = [], pending = []}) =>
+      [...[...labs, ...refusals].map(({lab}) => lab), ...pending]));
+  }
+
+  hidesNames(lab: number): boolean {
+    return this.anonymousLabs.has(lab);
+  }
+
+  hasRow(grade: Grade, lab: number): boolean {
+    if (!this.hidesNames(lab) && !this.unmatched.has(grade.submission)) return true;
+    const {withdrawn = [], adjustments = []} = grade;
+    return labState(grade, lab) !== 'handed in nothing' || withdrawn.includes(lab) ||
+      adjustments.some(adjustment => adjustment.lab === lab);
+  }
+
+  hasAnyRow(grade: Grade, labs: readonly number[]): boolean {
+    return labs.length === 0 || labs.some(lab => this.hasRow(grade, lab));
+  }
+
+  listRows(labs: readonly number[]): readonly Grade[] {
+    return this.everybody.filter(grade => this.hasAnyRow(grade, labs));
+  }
+
+  /** Rows of different labs may be one student's, so this is the count of the largest lab. */
+  countClass(): number {
+    const named = this.everybody.filter(({submission}) => !this.unmatched.has(submission));
+    const ofLabs = [...this.anonymousLabs].map(lab => this.listRows([lab]));
+    return Math.max(...[named, ...ofLabs].map(countStudents));
+  }
+
+  /** Returns the grade for the staff. It does not lack the labs in which it has no row. */
+  show(whole: Grade): StaffGrade {
+    const grade = gradeForStaff(whole);
+    if (this.unmatched.size === 0) return grade;
+    const {notGraded, missed, overdue, ...rest} = grade;
+    const withRow = (labs: readonly number[] = []): readonly number[] | undefined => {
+      const kept = labs.filter(lab => this.hasRow(grade, lab));
+      return kept.length === 0 ? undefined : kept;
+    };
+    const lacking =
+      {notGraded: withRow(notGraded), missed: withRow(missed), overdue: withRow(overdue)};
+    return {...rest, ...definedFields(lacking)};
+  }
+}
+
+export function listClassRows({grades, unreached = []}: ClassGrades): ClassRows {
+  return new ClassRows([...grades, ...unreached]);
+}
+
+/** A worksheet or a roster may have said whose submission it is. */
+function isUnmatched(grade: Grade): boolean {
+  return isAnonymous(grade) && studentsOf(grade).every(({id, email}) => !id && !email);
+}
+
+/** @param flags were found in the whole grade, because confirmations depend on its texts. */
+export function flagsForStaff(flags: readonly Flag[], grade: StaffGrade): readonly Flag[] {
+  if (grade.isAnonymized !== true) return flags;
+  const reworded = flagsOf(grade);
+  return flags.map(({kind, place, labs}) => {
+    const text = reworded.find(flag => flag.kind === kind)?.text ?? '';
+    return {kind, text, ...definedFields({place, labs})};
+  });
+}
+
+/** A text that tells of an anonymous submission may quote it, unless it only lists the name. */
+export function matterForStaff(matter: Matter): Matter {
+  const {text, headline = '1 matter needs a look', submissions = []} = matter;
+  const list = nameList(submissions.map(names => names.join(' and ')));
+  const words = text.replace(`: ${list}`, ' ').split(WORD_BREAK);
+  // A file of Canvas's download begins with the submission's name.
+  const mayQuote = words.some(word => ANONYMOUS.test(word) || word.startsWith('anon_'));
+  return mayQuote ? {...matter, headline, text: HIDDEN_MATTER} : matter;
+}
+
+export function pairForStaff(pair: StandingPair): StandingPair {
+  if (![pair.one, pair.other].some(({name}) => ANONYMOUS.test(name))) return pair;
+  const {one, other, shared, shareOfOne, shareOfOther, labs, file, files} = pair;
+  const withoutCode = ({file: name, from, to}: StandingPair['regions'][number]['one']) =>
+    ({file: anonymizeFile(name), from, to, code: ''});
+  return {
+    one, other, shared, shareOfOne, shareOfOther, labs, file, isAnonymized: true,
+    files: files && [anonymizeFile(files[0]), anonymizeFile(files[1])],
+    regions: pair.regions.map(region =>
+      ({tokens: region.tokens, one: withoutCode(region.one), other: withoutCode(region.other)})),
+  };
+}
