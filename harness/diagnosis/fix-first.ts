@@ -1,9 +1,9 @@
 /**
  * Finds what to fix first for the problem that a report tells: an earlier lab, or a function.
  *
- * Promises: a function is named as the one to fix only with proof. Either trial edits of it alone
- * cured all failures, or the failure used no other code of the student's. Without proof, the
- * answer is a list of suspects.
+ * Promises: a function is named as the one to fix only if trial edits of it alone cured the failed
+ * short tests, or if the failure used no other code of the student's. Otherwise the answer is a
+ * list of suspects.
  * Read next: ranking/inquiry.ts; ranking/ranking.ts; trials/repair-search.ts.
  */
 import type {AnyNode} from 'acorn';
@@ -31,6 +31,7 @@ import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
 import type {Ranking} from './ranking/ranking';
+import {shortenList} from './ranking/short-list';
 import {
   findOnlyTested, fullNameOf, isTestOf, startFromTest,
 } from './ranking/function-under-test';
@@ -124,7 +125,8 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
     return describeAlone(ran[0]!, best, inquiry);
   }
 
-  const [first, ...rivals] = listed;
+  const [first, ...rivals] =
+    inquiry.search.isGraded === true ? shortenList(listed, ranking, inquiry) : listed;
   if (first === undefined) return undefined;
   const showsLine = best.every(repair =>
     isOfFirst(repair) && !repair.switchesOff && repair.bypassedHelpers.length === 0);

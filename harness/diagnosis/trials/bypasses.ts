@@ -10,7 +10,7 @@ import type {Evidence} from '../ranking/evidence';
 import type {SourceFunction} from '../ranking/functions';
 import type {Repair} from './repair-search';
 
-/** Whether an edit may only go round the mistake, so that it is no proof. */
+/** Whether an edit may only go round the mistake. */
 export function mayBeDetour({skipped, bypassedHelpers}: Repair): boolean {
   return skipped.length > 0 || bypassedHelpers.length > 0;
 }

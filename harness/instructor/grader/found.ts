@@ -52,6 +52,8 @@ export interface BrokenLabFound {
   readonly files: readonly string[];
   /** These files were not handed in. Absent if the lab broke a rule, and in older journals. */
   readonly missingFiles?: readonly string[];
+  /** True if the lab is not begun, or only meets a `todo`. Older journals lack it. */
+  readonly isUnwritten?: true;
   /** One test that it fails, a public one if possible. */
   readonly test: Pick<ScenarioGrade, 'name' | 'isHidden'>;
 }

@@ -122,6 +122,10 @@ export interface BrokenLab {
   readonly name: string;
   /** Present if it fails without these files, which were not handed in. */
   readonly missingFiles?: readonly string[];
+  /** True if it has no known mistake, and only lacks code. */
+  readonly isUnwritten?: true;
+  /** True if a correct version of it changes a verdict of the graded lab. */
+  readonly changesVerdict: boolean;
   /** Naming it gives away the failure of a test with this visibility. */
   readonly visibility: Visibility;
 }

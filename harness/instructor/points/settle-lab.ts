@@ -22,8 +22,8 @@ import type {Policy} from './policy';
 import {inSafetyOrder} from './safety';
 import {sharesOf} from './shares';
 import {
-  comesBefore, explainStandInRuns, failsOnlyOnStandIns, findRepeatedFailures, namesReplacedFile,
-  standInsMatter,
+  changesVerdict, comesBefore, explainStandInRuns, failsOnlyOnStandIns, findRepeatedFailures,
+  namesReplacedFile, standInsMatter,
 } from './stand-in-runs';
 import type {ExplainedRun} from './stand-in-runs';
 
@@ -163,17 +163,21 @@ function stillToFix(found: LabFound, tests: readonly ScenarioGrade[]): FunctionT
   return scenarios.length === 0 ? undefined : {...fixFirst, scenarios};
 }
 
-function nameBrokenLabs(
-  {lab, scenarios, brokenEarlier}: LabFound, policy: Policy,
-): readonly BrokenLab[] | undefined {
+function nameBrokenLabs(found: LabFound, policy: Policy): readonly BrokenLab[] | undefined {
+  const {lab, scenarios, brokenEarlier} = found;
   // An earlier lab explains nothing about a test whose own functions are not written.
   const failures = scenarios.filter(own => failsOnlyOnStandIns(own) ||
     (own.verdict !== 'passed' && (own.stoodIn ?? own).verdict !== 'not written'));
   return brokenEarlier?.flatMap(broken => {
-    if (!failures.some(test => comesBefore(broken, lab, test))) return [];
+    const later = failures.filter(test => comesBefore(broken, lab, test));
+    if (later.length === 0) return [];
     const visibility = visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden);
     const name = `${broken.lab}${broken.part ?? ''}`;
-    return [{name, visibility, ...definedFields({missingFiles: broken.missingFiles})}];
+    const {missingFiles, isUnwritten} = broken;
+    return [{
+      name, visibility, ...definedFields({missingFiles, isUnwritten}),
+      changesVerdict: later.some(test => changesVerdict(broken, test, found)),
+    }];
   });
 }
 

@@ -22,6 +22,7 @@ export function explainStandInRuns(lab: BothRuns): readonly ExplainedRun[] {
   return lab.scenarios.map(own => {
     const {stoodIn, card} = own;
     if (stoodIn === undefined) return own;
+    if (waitsForOwnFunction(own, lab)) return own;
     if (!repeated.has(own)) return withRuleInWords(stoodIn, own);
     const {broke: _onOwn, ...told} = own;
     const {seedsRun, seedsPassed, broke} = stoodIn;
@@ -30,6 +31,13 @@ export function explainStandInRuns(lab: BothRuns): readonly ExplainedRun[] {
       ...told, seedsRun, seedsPassed, ...definedFields({broke, card: card && {...card, places}}),
     };
   });
+}
+
+/** A run on stand-ins names no function, but the student's own run may have met one of this lab. */
+function waitsForOwnFunction(own: ScenarioFound, lab: BothRuns): boolean {
+  if (lab.brokenEarlier === undefined) return false;
+  return own.verdict === 'not written' && own.stoodIn?.verdict === 'not written' &&
+    !namesReplacedFile(own.reason ?? '', own, lab);
 }
 
 /** Returns the tests that fail in the same way on the student's own labs and on stand-ins. */
@@ -57,6 +65,24 @@ export function standInsMatter(lab: BothRuns): boolean {
     if (own.stoodIn === undefined || repeated.has(own)) return false;
     return own.verdict === 'failed' || own.verdict !== own.stoodIn.verdict;
   });
+}
+
+/**
+ * Says whether correct code in place of an earlier lab changes a test's verdict.
+ *
+ * All stand-ins run together. A test that has met absent code says whose it is, and any other
+ * change belongs to the labs that have mistakes.
+ */
+export function changesVerdict(broken: BrokenLabFound, own: ScenarioFound, lab: BothRuns): boolean {
+  if (own.stoodIn === undefined || own.stoodIn.verdict === own.verdict) return false;
+  const {reason = ''} = own;
+  const needed = (lab.brokenEarlier ?? []).filter(isAbsent)
+    .filter(({files}) => files.some(file => reason.includes(`skeleton/${file}`)));
+  return isAbsent(broken) ? needed.includes(broken) : needed.length === 0;
+}
+
+function isAbsent({isUnwritten, missingFiles}: BrokenLabFound): boolean {
+  return isUnwritten === true || missingFiles !== undefined;
 }
 
 /** True if the text has a place in a file that a stand-in replaced for this test. */

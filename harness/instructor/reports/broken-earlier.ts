@@ -1,12 +1,13 @@
 /**
- * Tells a student which earlier labs are still broken, or missing, in the files of a later one.
+ * Tells a student which earlier labs are broken, unwritten or missing in the files of a later one.
  *
  * Promises: a sentence speaks only of the files that were graded, because a newer submission may
- * have the fix. It names no lab if the grading has not recorded one.
+ * have the fix. It names no lab if the grading has not recorded one. It advises a repair only if
+ * that changes a verdict.
  * Read next: points/stand-in-runs.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {LabGrade} from '../points/grade';
+import type {BrokenLab, LabGrade} from '../points/grade';
 
 const LIST = new Intl.ListFormat('en-GB');
 
@@ -16,13 +17,33 @@ export interface BrokenNotice {
 }
 
 export function noticesOnBrokenLabs(labs: readonly LabGrade[]): readonly BrokenNotice[] {
-  return [...noticesOnMistakes(labs.map(withoutMissingLabs)), ...noticesOnMissingFiles(labs)];
+  return [
+    ...noticesOnMistakes(labs.map(lab => keepBroken(lab, hasMistake))),
+    ...noticesOnUnwrittenLabs(labs.map(lab => keepBroken(lab, isUnwrittenAndNeeded))),
+    ...noticesOnMissingFiles(labs),
+  ];
 }
 
-function withoutMissingLabs(lab: LabGrade): LabGrade {
+function keepBroken(lab: LabGrade, isKept: (broken: BrokenLab) => boolean): LabGrade {
   if (lab.brokenEarlier === undefined) return lab;
-  const brokenEarlier = lab.brokenEarlier.filter(({missingFiles}) => missingFiles === undefined);
-  return {...lab, brokenEarlier};
+  return {...lab, brokenEarlier: lab.brokenEarlier.filter(isKept)};
+}
+
+function hasMistake({missingFiles, isUnwritten}: BrokenLab): boolean {
+  return missingFiles === undefined && isUnwritten !== true;
+}
+
+function isUnwrittenAndNeeded({isUnwritten, changesVerdict}: BrokenLab): boolean {
+  return isUnwritten === true && changesVerdict;
+}
+
+function noticesOnUnwrittenLabs(labs: readonly LabGrade[]): readonly BrokenNotice[] {
+  const affected = labs.filter(({brokenEarlier = []}) => brokenEarlier.length > 0);
+  return groupAlike(affected).map(group => ({
+    headline: `${brokenInWords(group[0]!)} not finished in the files that were graded for ` +
+      `${nameGroup(group)}.`,
+    advice: ['At least one test needs that code.', ...explainCountedRun(group)].join(' '),
+  }));
 }
 
 /** A missing file is worth a notice only if the points come from its stand-in. */
@@ -41,16 +62,26 @@ function missingInWords({brokenEarlier = []}: LabGrade): string {
 function noticesOnMistakes(labs: readonly LabGrade[]): readonly BrokenNotice[] {
   const affected = labs.filter(({brokenEarlier, counted}) =>
     (brokenEarlier === undefined ? counted === 'stand-ins' : brokenEarlier.length > 0));
-  const groups = groupedBy(affected, lab => `${brokenInWords(lab)} ${lab.counted}`);
-  return [...groups.values()].map(group => {
-    const first = group[0]!;
-    const later = nameGroup(group);
-    const points = first.counted === 'own' ? '' : `${explainPoints(group)} `;
-    return {
-      headline: `${brokenInWords(first)} still broken in the files that were graded for ${later}.`,
-      advice: points + adviseRepair(group),
-    };
-  });
+  return groupAlike(affected).map(group => ({
+    headline: `${brokenInWords(group[0]!)} still broken in the files that were graded for ` +
+      `${nameGroup(group)}.`,
+    advice: [...explainCountedRun(group), ...adviseRepair(group)].join(' '),
+  }));
+}
+
+/** Labs share a notice if it would say the same of each. */
+function groupAlike(labs: readonly LabGrade[]): readonly (readonly LabGrade[])[] {
+  const groups = groupedBy(labs, lab => `${brokenInWords(lab)} ${lab.counted} ${repairHelps(lab)}`);
+  return [...groups.values()];
+}
+
+/** A grading that names no lab has counted the stand-ins only if they won points. */
+function repairHelps({brokenEarlier}: LabGrade): boolean {
+  return brokenEarlier?.some(({changesVerdict}) => changesVerdict) ?? true;
+}
+
+function explainCountedRun(labs: readonly LabGrade[]): readonly string[] {
+  return labs[0]!.counted === 'own' ? [] : [explainPoints(labs)];
 }
 
 function explainPoints(labs: readonly LabGrade[]): string {
@@ -75,17 +106,20 @@ function nameLabs(names: readonly string[]): string {
   return `${names.length === 1 ? 'lab' : 'labs'} ${LIST.format(names)}`;
 }
 
-function adviseRepair(labs: readonly LabGrade[]): string {
+function adviseRepair(labs: readonly LabGrade[]): readonly string[] {
+  if (!repairHelps(labs[0]!)) return [];
   const masked = labs.flatMap(({scenarios}) => scenarios).filter(({isMasked}) => isMasked);
   const earliest = labs[0]?.brokenEarlier?.[0]?.name;
   if (masked.length === 0 || earliest === undefined) {
-    return 'Fix the earlier mistake first, because your own test runs still have it.';
+    return ['Fix the earlier mistake first, because your own test runs still have it.'];
   }
   const fact = masked.length === 1
     ? 'One test passes on your own files, and fails'
     : `${masked.length} tests pass on your own files, and fail`;
-  return `${fact} only with the correct earlier code. Repair lab ${earliest} first, and then run ` +
-    'the tests again.';
+  return [
+    `${fact} only with the correct earlier code.`,
+    `Repair lab ${earliest} first, and then run the tests again.`,
+  ];
 }
 
 function brokenInWords({brokenEarlier}: LabGrade): string {

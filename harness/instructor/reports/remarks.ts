@@ -10,7 +10,7 @@ import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../points/extras';
 import type {
-  Capped, FunctionToFix, Grade, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
+  Capped, Grade, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
 } from '../points/grade';
 import {gradedSymptom} from './graded-problems';
 import {courseMoment, freeTime} from '../points/lateness';
@@ -22,6 +22,8 @@ import {listStepSentences} from './step-gains';
 
 /** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
 export const CLAIM_LENGTH_MAX = 1_100;
+/** This captures a function with its place. A run on stand-ins names none. */
+const UNWRITTEN = /^not written yet: (.+)/;
 
 /** Says why a submission has no grade of its own, if it has none. */
 export function troubleOf({refused, slips}: Grade): string | undefined {
@@ -44,8 +46,6 @@ interface WorstProblem {
   readonly test: ScenarioGrade;
   /** The text after "Begin with lab 4": its harm and its claim, as far as they may be told. */
   readonly details: string;
-  /** Absent if the grader has named no function for this problem. */
-  readonly suspect?: FunctionToFix;
 }
 
 /** Feedback begins with this problem. Public tests come first, because students can run them. */
@@ -60,16 +60,20 @@ export function findWorstProblem({labs}: Pick<Grade, 'labs'>): WorstProblem | un
     .toSorted((a, b) => Number(b.isExplained) - Number(a.isExplained));
   const [worst] = groupIntoProblems(explainedFirst, ({lab, test}) => gradedSymptom(lab.lab, test));
   if (worst === undefined) return undefined;
-  const {lab, test, isExplained} = worst.failures[0];
+  const {lab, test} = worst.failures[0];
   const harm = worst.harm === 'data' ? ', which can lose data or give wrong answers' : '';
   const mayTell = test.reveal !== 'nothing' && test.reason !== undefined;
   const details = mayTell ? `${harm}: ${test.reason}` : '.';
-  return isExplained ? {lab, test, details, suspect: lab.fixFirst!} : {lab, test, details};
+  return {lab, test, details};
 }
 
-/** The words before a function's place, which tell how sure the kit is. */
-export function suspectLabel({isUnsure}: FunctionToFix): string {
-  return isUnsure === true ? 'The most likely suspect' : 'Fix first';
+/** Names the unwritten functions that a lab's tests have met. The list has one sentence or none. */
+export function unwrittenInWords({lab, scenarios}: LabGrade): readonly string[] {
+  const waiting = scenarios.filter(({verdict}) => verdict === 'not written');
+  if (waiting.length === 0) return [];
+  const functions = new Set(waiting.flatMap(({reason = ''}) => UNWRITTEN.exec(reason)?.[1] ?? []));
+  const list = functions.size === 0 ? '' : `: ${[...functions].join(', ')}`;
+  return [`Lab ${lab} needs code that is not written yet${list}.`];
 }
 
 /** The mistakes that broke safety in a lab, or in one of its parts, share its cap equally. */

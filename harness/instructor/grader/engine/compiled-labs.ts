@@ -12,12 +12,13 @@ import type {Subject} from '../../../scenario/subject';
 import {leftOutLabs} from '../../points/left-out-labs';
 import type {Policy} from '../../points/policy';
 import type {Stage} from '../sandbox/stage';
+import {isAsGiven} from './untouched';
 
 export class CompiledLabs {
   /** The files that the grader supplies: 'network.ts'. */
   readonly files: readonly string[];
 
-  constructor(policy: Policy, private readonly handedIn: ReadonlyMap<string, unknown>) {
+  constructor(policy: Policy, private readonly handedIn: ReadonlyMap<string, Buffer | string>) {
     const numbers = leftOutLabs(policy);
     const labs = allLabs().filter(({number}) => numbers.includes(number));
     this.files = labs.flatMap(importableFiles).filter(file => !handedIn.has(file));
@@ -32,6 +33,12 @@ export class CompiledLabs {
   /** Says whether neither the student nor the grader has supplied this file. */
   isMissing(file: string): boolean {
     return !this.handedIn.has(file) && !this.files.includes(file);
+  }
+
+  /** Says whether the student has handed in this file as it was given. */
+  isUntouched(file: string): boolean {
+    const text = this.handedIn.get(file);
+    return text !== undefined && isAsGiven(file, Buffer.from(text));
   }
 
   /** Adds the files to a stage that is not compiled yet, and returns the subject with them. */

@@ -126,10 +126,17 @@ export class LabStates {
   private listBrokenOrMissing(lab: Lab): readonly BrokenLabFound[] {
     const findings = this.newestFindings(lab);
     const ruleBreakers = listBroken(lab, findings.filter(({told}) => told.cause === 'rule'));
+    const failing = listBroken(lab, findings.filter(({verdict}) => verdict === 'failed'));
     return listBroken(lab, findings).map(broken => {
+      const isSamePart = ({part}: BrokenLabFound): boolean => part === broken.part;
       const missingFiles = broken.files.filter(file => this.compiledLabs.isMissing(file));
-      if (missingFiles.length === 0) return broken;
-      return ruleBreakers.find(({part}) => part === broken.part) ?? {...broken, missingFiles};
+      if (missingFiles.length > 0) {
+        return ruleBreakers.find(isSamePart) ?? {...broken, missingFiles};
+      }
+      // The tests of a lab that was not begun can fail in the code of a lab before it.
+      const isBegun = broken.files.some(file => !this.compiledLabs.isUntouched(file));
+      const withMistake = isBegun ? failing.find(isSamePart) : undefined;
+      return withMistake ?? {...broken, isUnwritten: true};
     });
   }
 

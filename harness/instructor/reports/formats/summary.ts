@@ -16,10 +16,11 @@ import {AT_ONCE, scoreSeenLateness, scoreSeenTests} from '../feedback';
 import {refusalSentences} from '../lab-states';
 import {
   CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, describeSharedPart,
-  commentInWords, explainLabPoints, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
+  commentInWords, explainLabPoints, findWorstProblem, remarksOn, unfinishedLines, unwrittenInWords,
   withoutRubric,
 } from '../remarks';
 import type {SharedPart} from '../shared-feedback';
+import {findSearched, suspectLabel} from '../suspects';
 import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -96,17 +97,25 @@ function pointsTable(grade: Grade): readonly string[] {
 /** An older grading names no lab, and the table of points says all that it knows. */
 function brokenLabLines({labs}: Grade): readonly string[] {
   return noticesOnBrokenLabs(labs.filter(({brokenEarlier}) => brokenEarlier !== undefined))
-    .flatMap(({headline, advice}) => ['', oneLine(headline), oneLine(advice)]);
+    .flatMap(({headline, advice}) =>
+      ['', oneLine(headline), ...advice === '' ? [] : [oneLine(advice)]]);
 }
 
 function whereToBegin(grade: Grade): readonly string[] {
+  const unwritten = grade.labs.flatMap(unwrittenInWords)
+    .map(sentence => oneLine(sentence, CLAIM_LENGTH_MAX));
+  return [...unwritten.length === 0 ? [] : ['', ...unwritten], ...worstProblemLines(grade)];
+}
+
+function worstProblemLines(grade: Grade): readonly string[] {
   const worst = findWorstProblem(grade);
   if (worst === undefined) return [];
-  const {lab, test, details, suspect} = worst;
+  const {lab, test, details} = worst;
   if (test.card?.brokenFile !== undefined && test.text !== undefined) {
     return ['', `Begin with lab ${lab.lab}:`, ...quoteLines(test.text)];
   }
   const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`, CLAIM_LENGTH_MAX)];
+  const suspect = findSearched(lab, [test]);
   if (suspect === undefined) return lines;
   const others = (suspect.otherPlaces ?? []).map(place => oneLine(place));
   lines.push(`${suspectLabel(suspect)}: ${oneLine(suspect.place)}.`);

@@ -22,6 +22,8 @@ const OWN_TERM = 'counts-its-own-term';
 const BROAD = 'holds-what-it-must';
 const PASSED: RunFound = {verdict: 'passed', seedsRun: 1, seedsPassed: 1};
 const BROKEN_LOG = {lab: 1, files: ['log.ts'], test: {name: 'append', isHidden: false}};
+const UNWRITTEN_NETWORK: BrokenLabFound =
+  {...BROKEN_LOG, lab: 2, files: ['network.ts'], isUnwritten: true};
 const TODAY = {brokenEarlier: [BROKEN_LOG]};
 const UNSAFE = {broke: [OWN_TERM]};
 
@@ -45,6 +47,14 @@ function gradeOf(
   const lab = foundLab(4, 0, {scenarios, weights, standIns: 'judged', ...more});
   const options = {policy, labs: []};
   return gradeAlone(foundLine('kim', [lab]).found, {name: 'kim', path: ''}, options);
+}
+
+function unwritten(place: string): Test {
+  return {verdict: 'not written', seedsRun: 1, seedsPassed: 0, reason: `not written yet: ${place}`};
+}
+
+function headlineOf(grade: Grade): string {
+  return gradescopeResults(forPlatform(grade)).output;
 }
 
 function mistakeIds(grade: Grade): readonly string[] {
@@ -153,6 +163,33 @@ describe('a lab on top of a broken one', () => {
       .and.include('The points of lab 4 come from').and.not.match(/still broken|earlier mistake/);
     expect(page(cured, {...BROKEN_LOG, lab: 3, files: ['replication.ts']}))
       .to.include('Lab 3 is still broken').and.include('do not include log.ts.');
+  });
+
+  it('advises a repair only if that changes a verdict which the student may see', () => {
+    const same = onOwn(OWN_TERM, {stoodIn: onStandIns(OWN_TERM)});
+    const scenarios = {'4-t1': 'after_published'} as const;
+    const policy = {...DEFAULT_POLICY, visibility: {...DEFAULT_POLICY.visibility, scenarios}};
+    expect(headlineOf(gradeOf([same, cured]))).to.include('Fix the earlier mistake first');
+    for (const grade of [gradeOf([same]), gradeOf([same, cured], TODAY, policy)]) {
+      expect(headlineOf(grade)).to.include('Lab 1 is still broken').and.not.include('Fix the');
+    }
+  });
+
+  it('does not send a student to a broken lab for a test that needs an unwritten one', () => {
+    const waiting = {...unwritten('send() (skeleton/network.ts:9)'), stoodIn: PASSED};
+    expect(headlineOf(gradeOf([waiting], {brokenEarlier: [BROKEN_LOG, UNWRITTEN_NETWORK]})))
+      .to.include('Lab 1 is still broken').and.include('Lab 2 is not finished')
+      .and.not.include('Fix the');
+    expect(headlineOf(gradeOf([cured], {brokenEarlier: [BROKEN_LOG, UNWRITTEN_NETWORK]})))
+      .to.include('Fix the earlier mistake first').and.not.include('Lab 2');
+  });
+
+  it('names its own unwritten function, although the run on stand-ins counts', () => {
+    const stoodIn = {...PASSED, verdict: 'not written', reason: 'not written yet (§5)'} as const;
+    const places = ['takeCommitted() (skeleton/commit.ts:9)', 'append() (skeleton/log.ts:9)'];
+    const waiting = places.map(place => ({...unwritten(place), stoodIn}));
+    expect(headlineOf(gradeOf([cured, ...waiting])))
+      .to.include(`Lab 4 needs code that is not written yet: ${places[0]}.`);
   });
 
   it('does not give away the failure of a test that the policy hides', () => {

@@ -135,8 +135,8 @@ describe('the mistakes of a class', () => {
   });
 
   it('send a student to the newest hand-in first', () => {
-    const {suspect} = findWorstProblem(failing({small: UNSAFE}, {tiny: {}}))!;
-    expect(suspect?.place).to.equal('mend2 (skeleton/log.ts:1)');
+    const {lab} = findWorstProblem(failing({small: UNSAFE}, {tiny: {}}))!;
+    expect(lab.fixFirst?.place).to.equal('mend2 (skeleton/log.ts:1)');
   });
 });
 

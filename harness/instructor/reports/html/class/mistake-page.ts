@@ -5,18 +5,18 @@
  * points, so a change of points does not outdate it.
  * Read next: mistake-list.ts; ../code/submitted-code.ts.
  */
-import {readPlaces} from '../../../../report/failure-card';
 import type {CodePlace} from '../../../../report/failure-card';
 import {groupedBy} from '../../../../system/grouped-by';
 import {countStudents} from '../../lab-states';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {showsMistake} from '../../shown-run';
+import {findSuspects} from '../../suspects';
 import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import type {CodeFile} from '../code/code-file';
 import {CODE_STYLE} from '../code/code-style';
-import {findSuspects, hidesCode} from '../code/submitted-code';
+import {hidesCode} from '../code/submitted-code';
 import type {SubmittedCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined} from '../markup';
@@ -29,8 +29,6 @@ import {hasRunForClass} from './run-page';
 
 /** Each excerpt costs a parse, so further students are only named. */
 const EXCERPTS_MAX = 150;
-/** A student's further suspects are only named. */
-const SHOWN_SUSPECTS_MAX = 3;
 
 export interface MistakeSetting {
   readonly view: ClassView;
@@ -89,30 +87,19 @@ function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Exce
   if (hidesCode(made.grade)) return note('The code is not shown while names are hidden.');
   const labCode = code.ofLab(made.grade, made.lab);
   if (labCode === undefined) return note('The results do not have these files.');
-  const {places, isSure, isProven} = findSuspects(made.lab, withTexts(made).failures);
+  const {places, label} = findSuspects(made.lab, withTexts(made).failures);
   const quote = (place: CodePlace, remark: string): readonly Excerpt[] => {
     const file = labCode.open(place.file);
     return file?.hasLine(place.line) === true ? [quoteSuspect(file, place, remark)] : [];
   };
-  const [first, ...rivals] = isSure ? places.slice(0, 1) : places;
-  // One faulty function often breaks several rules, and the grader searches only for the worst.
-  const ofLab = isProven ? [] : readPlaces([made.lab.fixFirst?.place ?? '']);
+  const isGuess = label === 'The most likely suspect';
+  const [first, ...rivals] = isGuess ? places : places.slice(0, 1);
   const quotes = [
-    ...first === undefined ? [] : quote(first, isSure ? '' : 'the most likely suspect'),
-    ...rivals.slice(0, SHOWN_SUSPECTS_MAX - 1).flatMap(place => quote(place, 'another suspect')),
-    ...ofLab.filter(({name, file}) => first?.name !== name || first.file !== file)
-      .flatMap(place => quote(place, 'suspected for another mistake in this lab')),
+    ...first === undefined ? [] : quote(first, isGuess ? 'the most likely suspect' : ''),
+    ...rivals.flatMap(place => quote(place, 'another suspect')),
   ];
-  if (quotes.length === 0) {
-    return note('The grader suspects no single function. Their pages have all the code.');
-  }
-  const unshown = rivals.slice(SHOWN_SUSPECTS_MAX - 1).map(({name}) => name);
-  if (unshown.length > 0) {
-    const names = brief(unshown.join(', '), 400);
-    const content = html`<p class="quiet small">Further suspects: <code>${names}</code></p>`;
-    quotes.push({key: names, content});
-  }
-  return joinExcerpts(quotes);
+  if (quotes.length > 0) return joinExcerpts(quotes);
+  return note('The grader names no function for this mistake. Their pages have all the code.');
 }
 
 function joinExcerpts(excerpts: readonly Excerpt[]): Excerpt {

@@ -13,7 +13,7 @@ import {withoutIndent} from '../../../points/typed-text';
 import {noticesOnBrokenLabs} from '../../broken-earlier';
 import {findAnswered, findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
-import {commentPoints} from '../../remarks';
+import {CLAIM_LENGTH_MAX, commentPoints, unwrittenInWords} from '../../remarks';
 import {hidesCode} from '../code/submitted-code';
 import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';
@@ -48,6 +48,9 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
   const isHidden = reader.isStaff && hidesCode(grade);
   // The top of the page has this notice for the newest submission.
   const broken = isOfNewest(grade, lab) ? [] : brokenLabNotices([lab]);
+  // The card of unwritten code comes after all mistakes, although it may cost more than they do.
+  const unwritten = mistakes.length === 0 ? []
+    : unwrittenInWords(lab).map(sentence => pane.linkPlaces(brief(sentence, CLAIM_LENGTH_MAX)));
   const hook = reader.isStaff ? html` data-checksum="${lab.checksum ?? ''}"` : NOTHING;
   // The pane comes last, because the other parts mark its lines.
   return html`<div class="story"${hook}>
@@ -55,7 +58,7 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
 <h2><bdi translate="no">${reader.studentName}</bdi>: <span class="count">${
   pointsText(points)} of ${pointsText(lab.pointsMost)}</span></h2>
 <p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade, lab)}</p>
-${broken.map(notice => html`<p>${notice}</p>`)}
+${broken.map(notice => html`<p>${notice}</p>`)}${unwritten.map(text => html`<p>${text}</p>`)}
 ${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
 ${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}${attemptList(grade, lab.lab)}
 ${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}

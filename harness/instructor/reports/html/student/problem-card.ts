@@ -15,8 +15,8 @@ import type {OwnMistake} from '../../mistakes';
 import {hasBrokenFile, notLoaded} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
-import {findSuspects} from '../code/submitted-code';
-import type {Suspects} from '../code/submitted-code';
+import {findSuspects} from '../../suspects';
+import type {Suspects} from '../../suspects';
 import {drawnExample, showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
@@ -125,13 +125,12 @@ function advice(card: FailureCard): Content {
 }
 
 function suspectLine(suspects: Suspects, {lab, pane, isFirst}: CardSetting): Content {
-  const {places: [suspect, ...others], isSure, isProven} = suspects;
+  const {places: [suspect, ...others]} = suspects;
   if (suspect === undefined) return NOTHING;
   if (isFirst) pane.markSuspect(suspect);
   const link = (place: CodePlace): Content => pane.linkTo(place, placeInWords(place));
   const rest = others.length === 0 ? NOTHING : html` Or look at ${joined(others.map(link), ', ')}.`;
-  let label = isSure ? 'Look at' : 'The most likely suspect';
-  if (isProven && isFirst) label = 'Fix first';
+  const label = suspects.label === 'Fix first' && !isFirst ? 'Look at' : suspects.label;
   return html`<p><b>${label}:</b> ${link(suspect)}.${rest}</p>${
     isFirst ? pane.quote(suspect) ?? storedQuote(lab, suspect) : NOTHING}`;
 }

@@ -46,10 +46,10 @@ describe('Gradescope results', () => {
     ].join('\n'));
   });
 
-  it('name all further suspects in one sentence', () => {
+  it('name two further suspects, also of an older result that has more', () => {
     const labs = PLAIN.labs.map(graded => {
       const scenarios = graded.scenarios.map(({name}) => name);
-      return {...graded, fixFirst: {place: 'a', otherPlaces: ['b', 'c'], scenarios}};
+      return {...graded, fixFirst: {place: 'a', otherPlaces: ['b', 'c', 'd'], scenarios}};
     });
     expect(gradescopeResults({...PLAIN, labs}).output).to.include('\nOr else: b, c.\n');
   });

@@ -154,7 +154,8 @@ describe('the code of a submission', () => {
 
   it('marks the line at which a program in another language has thrown', () => {
     const places = readPlaces(['run (harness/host/box.ts:3)', 'vote (raft.py:2)']);
-    const grade = changeFailures(countingGrade('ada'), () => ({card: {facts: [], places}}));
+    const text = 'S1 stopped.\n at vote (raft.py:2)';
+    const grade = changeFailures(countingGrade('ada'), () => ({card: {facts: [], places}, text}));
     const labs = grade.labs.map(({fixFirst: _fixFirst, ...lab}) => lab);
     const files = {ada: {'own-raft/raft.py': 'def vote():\n    raise Error()'}};
     const page = pagesWith([{...grade, labs}], files).get('feedback/ada.html')!;
@@ -272,19 +273,20 @@ describe('the pages of a mistake', () => {
   function textWith(change: Partial<Grade['labs'][number]['fixFirst']>): string {
     const grade = countingGrade('ada');
     const labs = grade.labs.map(lab => ({...lab, fixFirst: {...lab.fixFirst!, ...change}}));
-    const own = pagesWith([{...grade, labs}], {ada: {'commit.ts': COMMIT, 'a.ts': 'rival();'}});
+    const files = {'commit.ts': COMMIT, 'a.ts': 'rival();', 'b.py': 'fourth()'};
+    const own = pagesWith([{...grade, labs}], {ada: files});
     return textOf(own.get('report/mistakes/4=counts-its-own-term.code.html')!);
   }
 
-  it('show three suspects of a student, and name the others', () => {
-    const otherPlaces = ['second', 'third', 'fourth'].map(name => `${name} (skeleton/a.ts:1)`);
+  it('show three suspects of a student, although an older result has more', () => {
+    const otherPlaces = ['second (skeleton/a.ts:1)', 'third (skeleton/a.ts:1)', 'f (b.py:1)'];
     expect(textWith({isUnsure: true, otherPlaces}))
-      .to.include('a.ts another suspect').and.include('Further suspects: fourth');
+      .to.include('a.ts another suspect').and.not.include('b.py');
   });
 
-  it('show the function that is suspected for another mistake of the student', () => {
+  it('show no function that is suspected for another mistake of the student', () => {
     expect(textWith({scenarios: ['another']}))
-      .to.include('suspected for another mistake').and.include('advanceCommitIndex');
+      .to.include('names no function').and.not.include('advanceCommitIndex');
   });
 
   it('have a run for the class with no name, no code and no way to either', () => {

@@ -1,0 +1,110 @@
+/** Feedback must not send a student to correct code, or to a lab that can wait. */
+import {expect} from 'chai';
+import {listDirectTests} from '../../../../harness/instructor/grader/engine/direct-stage';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {summaryOf} from '../../../../harness/instructor/reports/formats/summary';
+import {studentPage} from '../../../../harness/instructor/reports/html/html-report';
+import {findMistakes} from '../../../../harness/instructor/reports/mistakes';
+import {findSuspects} from '../../../../harness/instructor/reports/suspects';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {findLab} from '../../../../harness/scenario/labs';
+import {writeFilesInto} from '../../../../harness/system/write-files';
+import {editedText} from '../../mutants/edited-text';
+import {suiteGrader} from './suite-grader';
+
+type Edit = readonly [file: string, find: string, replacement: string];
+
+const policy = {...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''}};
+const FILES = ['log', 'network', 'framing', 'terms', 'replication', 'commit', 'election'];
+const LAB_2 = ['network', 'framing'];
+/** The grader searches a lab only if it has tested the earlier ones. */
+const ONE_PER_LAB = ['empty', 'in-order', 'terms-1', 'learn-1'];
+const OBSERVES = 'observeTerm(server, term);';
+const LEARNS =
+  'state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));';
+
+describe('graded feedback', () => {
+  const grader = suiteGrader();
+
+  /** @param untouched these files are the skeleton's. */
+  function gradeLab(
+    number: string, tests: readonly string[],
+    {edits = [], untouched = []}: {edits?: readonly Edit[]; untouched?: readonly string[]},
+  ): Promise<Grade> {
+    const folder = grader.newFolder();
+    writeFilesInto(folder, FILES.map(name => {
+      const file = `${name}.ts`;
+      const text = readKitFile(`${untouched.includes(name) ? 'skeleton' : 'reference'}/${file}`);
+      const own = edits.filter(([edited]) => edited === name).map(([, ...change]) => change);
+      return [file, editedText(text, own, file)];
+    }));
+    const lab = findLab(number);
+    const direct = listDirectTests(lab, undefined).map(({name}) => name);
+    return grader.grade(folder, {labs: [lab], policy, only: [...ONE_PER_LAB, ...tests, ...direct]});
+  }
+
+  function suspectsByProblem({labs: [lab]}: Grade): readonly (readonly string[])[] {
+    return findMistakes(lab!)
+      .map(({failures}) => findSuspects(lab!, failures).places.map(({name}) => name));
+  }
+
+  function bothTexts(grade: Grade): readonly string[] {
+    return [studentPage(grade, 'kit'), summaryOf(grade, {showsTotal: true})];
+  }
+
+  it('names no suspect for a problem that was not searched', async () => {
+    const grade = await gradeLab('5', ['one-vote-3', 'one-vote-8', 'split-vote'], {edits: [
+      ['election', OBSERVES, `const early = state.votedFor; ${OBSERVES}`],
+      ['election', 'state.votedFor === null || state.votedFor', 'early === null || early'],
+    ]});
+    const [first, ...later] = suspectsByProblem(grade);
+    expect(first![0]).to.equal('handleRequestVote');
+    expect(later).to.not.deep.equal([]);
+    expect(later.flat()).to.deep.equal([]);
+  });
+
+  it('does not put the function of a second mistake first', async () => {
+    const grade = await gradeLab('5', ['winner', 'old-votes', 'every-election'], {edits: [
+      ['election', 'lastLogTerm > state.log.lastTerm\n    || (', '('],
+      ['election', '\'candidate\' || results.term !== state.currentTerm', '\'candidate\''],
+    ]});
+    expect(suspectsByProblem(grade)[0]![0]).to.equal('receiveRequestVoteResults');
+  });
+
+  it('names three suspects at most', async () => {
+    const {labs: [lab]} = await gradeLab('1', ['append', 'array-out'], {
+      edits: [['log', 'return this.entries.slice(', 'return this.entries.splice(']],
+    });
+    expect(lab!.fixFirst?.place).to.include('entriesFrom');
+    expect(lab!.fixFirst?.otherPlaces).to.have.length(2);
+  });
+
+  it('blames neither lab 3 nor an untouched lab 2 for a commitIndex that falls', async () => {
+    const grade = await gradeLab('4', ['learn-12'], {
+      edits: [['commit', 'Math.max(state.commitIndex, ', '(']], untouched: LAB_2,
+    });
+    expect(suspectsByProblem(grade)).to.deep.equal([['learnCommitIndex']]);
+    for (const text of bothTexts(grade)) expect(text).to.not.match(/lab 2|earlier mistake/i);
+  });
+
+  it('says that a test needs an untouched lab', async () => {
+    const grade = await gradeLab('3', ['own-network'], {untouched: LAB_2});
+    for (const text of bothTexts(grade)) {
+      expect(text).to.include('Lab 2 is not finished').and.include('one test needs that code')
+        .and.not.match(/still broken|earlier mistake/);
+    }
+  });
+
+  it('names an unwritten function beside a mistake', async () => {
+    const grade = await gradeLab('4', ['majority-2', 'majority-3'], {edits: [
+      ['commit', 'import type {', 'import {todo} from \'#raft\';\nimport type {'],
+      ['commit', LEARNS, 'todo(4, \'learnCommitIndex\');'],
+      ['commit', 'Math.floor(servers.length / 2)', '0'],
+    ]});
+    for (const text of bothTexts(grade)) {
+      expect(text).to.include('Lab 4 needs code that is not written yet: learnCommitIndex()')
+        .and.include('advanceCommitIndex');
+    }
+  });
+});
