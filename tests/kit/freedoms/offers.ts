@@ -135,9 +135,9 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
       'answer comes.'],
     [LIMIT, 'It must never hold back a snapshot (lab 7b) in these ways.'],
     [['no-op-later', 'no-op-with-first-read', 'no-op-only-in-doubt'],
-      'A leader may start to find out what is committed within 5 ms of its election. Or it may ' +
-      'append with the first read of its term, unless its log already has an entry of that term. ' +
-      'It can skip that if its whole log is committed.'],
+      'A leader may put off its empty entry for up to 5 ms, or until its first read. It then ' +
+      'appends only if its log has no entry of its term yet. It can skip the entry if its whole ' +
+      'log is committed.'],
     [['round-after-heartbeats'],
       'In a network without faults, a read is answered within 3 intervals.'],
     [['rounds-start-again'], 'The next term can go on counting rounds, or start again.'],

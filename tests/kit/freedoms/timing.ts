@@ -226,7 +226,8 @@ import {becomeFollower} from '#solution/terms';
     setTimeout(() => {
       const {role, currentTerm: now} = this.server.state;
       if (role !== 'leader' || now !== currentTerm) return;
-      this.firstIndexOfTerm = this.server.append(null);
+      const {log} = this.server.state;
+      this.firstIndexOfTerm = log.lastTerm === now ? log.lastIndex : this.server.append(null);
       for (const goOn of this.early.splice(0)) goOn();
     }, 1 + Math.floor(Math.random() * 5));`],
       ['  private firstIndexOfTerm = 0;',

@@ -9,10 +9,13 @@ import {RINGS, RUNS_BATCH, checkAlarm, confirmDiscarded, snapshotAt} from './off
 import {
   REFUSES_WHILE_IT_HEARS, STEPS_DOWN, beatEvery, holdRepeatsIf, onFirstRead, probeIf,
 } from './offered-timing';
+import {freedoms as timing} from './timing';
 
 interface Withdrawn extends Freedom {
   readonly failsIn: readonly [lab: number, test: string];
 }
+
+const NO_OP_LATER = timing.find(({id}) => id === 'no-op-later')!.edits['reads.ts']!;
 
 export const WITHDRAWN: readonly Withdrawn[] = [
   {
@@ -39,6 +42,11 @@ export const WITHDRAWN: readonly Withdrawn[] = [
     id: 'first-read-always-appends', failsIn: [6, 'read-lost'],
     change: 'the first read of a term may always append',
     edits: {'reads.ts': onFirstRead('this.server.append(null)')},
+  },
+  {
+    id: 'always-appends-later', failsIn: [7, 'reads-add-nothing'],
+    change: 'a leader may always append its empty entry up to 5 ms after its election',
+    edits: {'reads.ts': [...NO_OP_LATER, ['log.lastTerm === now ? log.lastIndex : ', '']]},
   },
   {
     id: 'entries-after-a-heartbeat', failsIn: [6, 'speed'],
