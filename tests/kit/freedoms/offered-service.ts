@@ -47,13 +47,6 @@ export const freedoms: readonly Freedom[] = [
     ]},
   },
   {
-    id: 'syncs-three-times', change: 'each change is synced three times',
-    edits: {'persistence.ts': [[
-      'if (vote || log !== undefined) this.disk.sync();',
-      'if (vote || log !== undefined) for (let n = 0; n < 3; n++) this.disk.sync();',
-    ]]},
-  },
-  {
     id: 'sends-what-needs-no-sync', change: 'requests of a term that is saved leave first',
     edits: {'persistence.ts': [[SAVES, `
     if (!changes.vote && outgoing.every(({message}) => !message.type.endsWith('Results'))) {

@@ -10,7 +10,7 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
-import {allLabs, coreLabs, needsOf} from '../../../harness/scenario/labs';
+import {allLabs, coreLabs, findLab, needsOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {findLosses} from '../../../harness/tools/freedoms';
@@ -21,6 +21,9 @@ import type {Freedom} from './freedom';
 import {allFreedoms, groupsOf} from './lay-over';
 import {BULLETS_BY_PAGE} from './offers';
 import {WITHDRAWN} from './withdrawn';
+
+/** This lab always runs whole, because its slow tests count the messages. */
+const TIMING = findLab('timing');
 
 function findFreedom(id: string): Freedom {
   if (Object.keys(filesOfAlternative(id)).length > 0) return {id, change: id, of: id, edits: {}};
@@ -61,7 +64,7 @@ describe('the offers of "What the tests allow"', () => {
 
   const offersByLab = allLabs().map(lab => ({lab, run: offers.filter(one => isRunBy(lab, one))}));
   const together = offersByLab.flatMap(({lab, run}) =>
-    groupsOf(run).map(group => ({lab, group, hasSlowTests: IS_FULL_SIZE})));
+    groupsOf(run).map(group => ({lab, group, hasSlowTests: IS_FULL_SIZE || lab === TIMING})));
   const alone = offersByLab.flatMap(({lab, run}) =>
     run.map(offer => ({lab, group: [offer], hasSlowTests: false})));
 

@@ -149,8 +149,8 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
     [LIMIT,
       'In a real cluster a record may hold 100,000 entries, too many for ' +
       '`list.push(...entries)`. No test is that long.'],
-    [['syncs-each-record', 'syncs-three-times'],
-      'A server may sync at most three times for an input, and never for a heartbeat.'],
+    [['syncs-each-record'],
+      'A server may sync the vote and the log separately, but never for a heartbeat.'],
     [['sends-what-needs-no-sync'],
       'A message that depends on nothing new may leave before the sync.'],
     [['leader-syncs-first'],
