@@ -37,26 +37,6 @@ lab(1, 'log', () => {
         .run();
     });
 
-    scenario('unusual commands are copied in and out, even if they are partly frozen', {
-      ...options, points: 0.05, name: 'awkward-copies',
-    }, scene => runWithValues(scene, AWKWARD_COMMANDS, async ({object}, commands) => {
-      for (const command of commands) {
-        const one = {term: 1, command};
-        for (const {frozen, changed} of meddlingsWith(one).slice(1)) {
-          const kept = (name: string, value: Json, at: Path): LogScript => new LogScript(object)
-            .keep(name, value).freeze(name, frozen.map(path => [...at, ...path]));
-          await kept('entry', one, []).append('entry', one).spoil('entry', changed, 'changed')
-            .holdsEntries([one], 'brief')
-            .take('taken', 'entryAt', 1).spoil('taken', changed, 'changed')
-            .holdsEntries([one], 'brief').run();
-          await kept('entries', [one], [0]).appendKept('0/0', 'entries', [one])
-            .spoil('entries', [0, ...changed], 'changed').holdsEntries([one], 'brief')
-            .take('taken', 'entriesFrom', 1).spoil('taken', [0, ...changed], 'changed')
-            .holdsEntries([one], 'brief').run();
-        }
-      }
-    }));
-
     scenario('the entries of an AppendEntries are copied with everything inside them', {
       ...options, name: 'entries-in',
     }, async ({object}) => {
@@ -105,6 +85,26 @@ lab(1, 'log', () => {
       await new LogScript(object).start('1 1').take('taken', 'entriesFrom', 1)
         .appendEntries('1/1', '2', true).stillIs('taken', drawn('1 1')).run();
     });
+
+    scenario('unusual commands are copied in and out, even if they are partly frozen', {
+      ...options, points: 0.05, name: 'awkward-copies',
+    }, scene => runWithValues(scene, AWKWARD_COMMANDS, async ({object}, commands) => {
+      for (const command of commands) {
+        const one = {term: 1, command};
+        for (const {frozen, changed} of meddlingsWith(one).slice(1)) {
+          const kept = (name: string, value: Json, at: Path): LogScript => new LogScript(object)
+            .keep(name, value).freeze(name, frozen.map(path => [...at, ...path]));
+          await kept('entry', one, []).append('entry', one).spoil('entry', changed, 'changed')
+            .holdsEntries([one], 'brief')
+            .take('taken', 'entryAt', 1).spoil('taken', changed, 'changed')
+            .holdsEntries([one], 'brief').run();
+          await kept('entries', [one], [0]).appendKept('0/0', 'entries', [one])
+            .spoil('entries', [0, ...changed], 'changed').holdsEntries([one], 'brief')
+            .take('taken', 'entriesFrom', 1).spoil('taken', [0, ...changed], 'changed')
+            .holdsEntries([one], 'brief').run();
+        }
+      }
+    }));
   });
 });
 

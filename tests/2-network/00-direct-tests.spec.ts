@@ -8,5 +8,5 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab(2, 'network', () => {
-  directTests({network: '§2', faults: '§2'});
+  directTests({cuts: '§2', network: '§2', faults: '§2'});
 });

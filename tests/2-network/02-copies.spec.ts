@@ -48,24 +48,6 @@ lab(2, 'network', () => {
       await network.expectReceived('S2', {from: 'S1', messages: [BALLOT]}, SENT_AS_IT_WAS);
     });
 
-    scenario('unusual messages are copied, even if they are partly frozen', {
-      points: 0.05, module: 'network', name: 'awkward-copies',
-    }, scene => runWithValues(scene, AWKWARD_MESSAGES, async (current, messages) => {
-      const network = new NetworkScript(current, {servers: 2});
-      for (const message of messages) {
-        for (const {frozen, changed} of meddlingsWith(message)) {
-          network.keep('message', message);
-          for (const path of frozen) network.freeze('message', path);
-
-          network.send('S1', 'S2', kept('message'));
-          network.change('message', changed, 'forged');
-          network.advance(0);
-
-          await network.expectReceived('S2', {from: 'S1', messages: [message]}, SENT_AS_IT_WAS);
-        }
-      }
-    }));
-
     scenario('a receiver that changes its message does not change the sender\'s object', {
       points: 0.2, module: 'network', name: 'receiver-changes',
     }, async scene => {
@@ -94,6 +76,24 @@ lab(2, 'network', () => {
 
       await network.expectReceived('S3', {from: 'S1', messages: [BALLOT]}, OWN_COPY);
     });
+
+    scenario('unusual messages are copied, even if they are partly frozen', {
+      points: 0.05, module: 'network', name: 'awkward-copies',
+    }, scene => runWithValues(scene, AWKWARD_MESSAGES, async (current, messages) => {
+      const network = new NetworkScript(current, {servers: 2});
+      for (const message of messages) {
+        for (const {frozen, changed} of meddlingsWith(message)) {
+          network.keep('message', message);
+          for (const path of frozen) network.freeze('message', path);
+
+          network.send('S1', 'S2', kept('message'));
+          network.change('message', changed, 'forged');
+          network.advance(0);
+
+          await network.expectReceived('S2', {from: 'S1', messages: [message]}, SENT_AS_IT_WAS);
+        }
+      }
+    }));
 
     scenario('the two copies of a duplicated message are two objects', {
       points: 0.15, module: 'network', name: 'duplicates-apart', cases: 3,

@@ -6,6 +6,7 @@
 import type {Log, LogEntry} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
+import {asCode} from '../../../harness/guests/direct/expected-values';
 
 /** This many arguments are too many for one call. */
 const LONG_REQUEST_COUNT = 150_000;
@@ -13,11 +14,20 @@ const LONG_REQUEST = `a request with ${LONG_REQUEST_COUNT} entries`;
 /** A graded request of step 5 repeats this many entries too. */
 const REPEATED_COUNT = 1_021;
 
-const MATCHES = 'The log has the entry at prevLogIndex, with prevLogTerm, so it accepts.';
+const MATCHES = 'The log has prevLogTerm at prevLogIndex, so it accepts. Index 0 has term 0.';
+const ADDS = 'The new entries follow the one at prevLogIndex, in their order.';
 const NO_CONFLICT = 'No new entry has a different term from the old one at its index. So nothing ' +
   'conflicts, and every old entry stays.';
 const CONFLICT = 'A new entry has a different term from the old one at its index. The old ' +
   'entries from there on are replaced, and the earlier ones stay.';
+
+/** These lists have the terms of entries. */
+interface Request {
+  readonly before: readonly number[];
+  readonly prevLogIndex: number;
+  readonly sent: readonly number[];
+  readonly after: readonly number[];
+}
 
 function newLog(run: CaseRun): Log {
   run.given('a new log');
@@ -30,7 +40,7 @@ function createLog(run: CaseRun): Log {
 }
 
 function logWithTerms(run: CaseRun, terms: readonly number[]): Log {
-  run.given(`a log with the terms ${terms.join(' ')}`);
+  run.given(terms.length === 0 ? 'a new log' : `a log with the terms ${terms.join(' ')}`);
   const log = createLog(run);
   run.setUp('a log with these terms', () => {
     run.act('append(entry), once for each term', () => {
@@ -43,6 +53,32 @@ function logWithTerms(run: CaseRun, terms: readonly number[]): Log {
 
 function readTerms(log: Log): readonly number[] {
   return log.entriesFrom(1).map(({term}) => term);
+}
+
+/** Sends a request that matches. `explain` gets the terms that the log has afterwards. */
+function expectTerms(
+  run: CaseRun, request: Request, explain: (terms: readonly number[]) => string,
+): void {
+  const {before, prevLogIndex, sent, after} = request;
+  const log = logWithTerms(run, before);
+  const entries = sent.map(term => ({term, command: 'x'}));
+  const prevLogTerm = before[prevLogIndex - 1] ?? 0;
+  const isAccepted = run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries);
+  run.expect('result', isAccepted, true, MATCHES);
+  const terms = readTerms(log);
+  // A small screen has no room for the state and the call.
+  const situation = `The log had the terms ${asCode(before)}, and got ${asCode(sent)} from index ` +
+    `${prevLogIndex + 1} on.`;
+  run.expect('the list of terms', terms, after, `${situation} ${explain(terms)}`);
+}
+
+function explainRepeat({before, prevLogIndex, sent}: Request, terms: readonly number[]): string {
+  const endsWithSent = terms.slice(-sent.length).join() === sent.join();
+  if (endsWithSent && terms.length > prevLogIndex + sent.length) {
+    return 'Entries that it already had were added again. Skip those, and add only the rest.';
+  }
+  if (terms.length < before.length) return NO_CONFLICT;
+  return 'It keeps the entries that it already has, and adds only the rest.';
 }
 
 /** Sends very many entries of term 2, which follow the entry 1/1. */
@@ -74,6 +110,14 @@ export const tests = [
       'append returns the index of the new entry, and indexes start at 1.');
   }),
 
+  directTest({
+    step: 3, name: 'direct-adds-entries', calls: 'log.appendEntries',
+    title: 'appendEntries adds entries at the end of a log that matches',
+  }, [
+    {before: [1], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3]},
+    {before: [], prevLogIndex: 0, sent: [1], after: [1]},
+  ], (run, request) => expectTerms(run, request, () => ADDS)),
+
   directCase({
     step: 3, name: 'direct-long-request', calls: 'log.appendEntries',
     title: `appendEntries adds ${LONG_REQUEST_COUNT} entries at once`,
@@ -81,23 +125,21 @@ export const tests = [
   }, run => sendLongRequest(run, logWithTerms(run, [1]))),
 
   directTest({
+    step: 4, name: 'direct-repeated-entries', calls: 'log.appendEntries',
+    title: 'appendEntries changes nothing about the entries that the log already has',
+  }, [
+    {before: [1, 2, 3, 3], prevLogIndex: 0, sent: [1, 2], after: [1, 2, 3, 3]},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3, 3]},
+    {before: [1, 2, 3], prevLogIndex: 1, sent: [2, 3, 4], after: [1, 2, 3, 4]},
+  ], (run, request) => expectTerms(run, request, terms => explainRepeat(request, terms))),
+
+  directTest({
     step: 4, name: 'direct-several-terms', calls: 'log.appendEntries',
     title: 'appendEntries compares each new entry with the old one at the same index',
   }, [
-    {before: [1, 2, 3, 3], prevLogIndex: 0, sent: [1, 2], after: [1, 2, 3, 3], why: NO_CONFLICT},
-    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3, 3], why: NO_CONFLICT},
-    {before: [1, 2, 2], prevLogIndex: 0, sent: [1, 1], after: [1, 1], why: CONFLICT},
-    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 2], after: [1, 2, 2], why: CONFLICT},
-    {before: [1, 2, 3], prevLogIndex: 1, sent: [2, 3, 4], after: [1, 2, 3, 4],
-      why: 'The log already has the first two of these entries, so it adds only the third.'},
-  ], (run, {before, prevLogIndex, sent, after, why}) => {
-    const log = logWithTerms(run, before);
-    const entries = sent.map(term => ({term, command: 'x'}));
-    const prevLogTerm = before[prevLogIndex - 1] ?? 0;
-    const isAccepted = run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries);
-    run.expect('result', isAccepted, true, MATCHES);
-    run.expect('the list of terms', readTerms(log), after, why);
-  }),
+    {before: [1, 2, 2], prevLogIndex: 0, sent: [1, 1], after: [1, 1]},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 2], after: [1, 2, 2]},
+  ], (run, request) => expectTerms(run, request, () => CONFLICT)),
 
   directTest({
     step: 4, name: 'direct-checks-first', calls: 'log.appendEntries',

@@ -1,12 +1,13 @@
 /**
- * Direct tests of step 6: the rules of steps 3 to 5 hold for a duplicate and a held-back message.
+ * Direct tests of step 6. Each control is tried alone. Then the rules of steps 3 to 5 must hold for
+ * a duplicate and a held-back message.
  *
  * Paper: §2.
  * Read next: tested-network.ts.
  */
-import type {Endpoint, Network} from '#raft';
+import type {Endpoint, Network, NetworkEvent} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {directTest, oneOf} from '../../../harness/guests/direct/direct-test';
+import {directCase, directTest, oneOf} from '../../../harness/guests/direct/direct-test';
 import {TestedNetwork} from './tested-network';
 
 const DUE_MS = 5;
@@ -17,6 +18,13 @@ interface Fault {
   readonly copies: number;
 }
 
+const HOLDING_BACK: Fault = {
+  copies: 1,
+  turnOn: (run, network) => run.call(network, 'setReordering', {
+    reorderProbability: 1, delayMsMin: DUE_MS, delayMsMax: DUE_MS,
+  }),
+};
+
 const FAULTS: readonly Fault[] = [
   {
     copies: 2,
@@ -25,12 +33,7 @@ const FAULTS: readonly Fault[] = [
       run.call(network, 'setDuplication', 1);
     },
   },
-  {
-    copies: 1,
-    turnOn: (run, network) => run.call(network, 'setReordering', {
-      reorderProbability: 1, delayMsMin: DUE_MS, delayMsMax: DUE_MS,
-    }),
-  },
+  HOLDING_BACK,
 ];
 
 interface FaultyLink {
@@ -52,7 +55,50 @@ function faultyLink(run: CaseRun, {turnOn, copies}: Fault): FaultyLink {
   });
 }
 
+/** Sends one message after a control is set, and checks when its copies arrive. */
+function expectArrivals(
+  run: CaseRun, setControl: (network: Network) => void, timesMs: readonly number[],
+): void {
+  const tested = new TestedNetwork(run);
+  const sender = tested.createEndpoint('S1');
+  const receiver = tested.createEndpoint('S2');
+  setControl(tested.network);
+  tested.send(sender, 'S2', 'a');
+  const arrivals = tested.collect(receiver, DUE_MS);
+  run.expect('the list of arrivals', arrivals, timesMs.map(atMs => ({message: 'a', atMs})));
+}
+
 export const tests = [
+  directCase({
+    step: 6, name: 'direct-loss', calls: 'network.setLoss', alsoCalls: ['network.send'],
+    title: 'setLoss(1) makes the network lose a message',
+  }, run => run.because('With a probability of 1, send loses every message.', () =>
+    expectArrivals(run, network => run.call(network, 'setLoss', 1), []))),
+
+  directCase({
+    step: 6, name: 'direct-duplication', calls: 'network.setDuplication',
+    alsoCalls: ['network.send'], title: 'setDuplication(1) makes a message arrive twice',
+  }, run => run.because('With a probability of 1, send adds one copy of every message.', () =>
+    expectArrivals(run, network => run.call(network, 'setDuplication', 1), [0, 0]))),
+
+  directCase({
+    step: 6, name: 'direct-reordering', calls: 'network.setReordering', alsoCalls: ['network.send'],
+    title: 'setReordering holds a message back for an extra delay',
+  }, run => run.because(`In this test, send must hold every message back for ${DUE_MS} ms.`, () =>
+    expectArrivals(run, network => HOLDING_BACK.turnOn(run, network), [DUE_MS]))),
+
+  directCase({
+    step: 6, name: 'direct-debug-log', calls: 'network.setDebugLog', alsoCalls: ['network.send'],
+    title: 'setDebugLog gets a function that hears of each message',
+  }, run => {
+    const events: string[] = [];
+    const write = run.named('write', ({what}: NetworkEvent) => void events.push(what));
+    run.setUp('a message that arrives', () =>
+      expectArrivals(run, network => run.call(network, 'setDebugLog', write), [0]));
+    run.expect('the list of events', events, ['sent', 'delivered'],
+      'The network calls this function when a message is sent, and again when it arrives.');
+  }),
+
   directTest({
     step: 6, name: 'direct-faults-restart', calls: 'network.send', alsoCalls: ['network.receive'],
     title: 'send looks up the receiver when a duplicate or a held-back message is due',

@@ -8,7 +8,7 @@ import type {Endpoint, Json, Network, NetworkOptions, ServerId} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {asCode} from '../../../harness/guests/direct/expected-values';
 
-const SERVERS = ['S1', 'S2', 'S3'];
+export const SERVERS = ['S1', 'S2', 'S3'];
 /** These are the constants of the Park-Miller generator. */
 const MULTIPLIER = 48_271;
 const MODULUS = 2 ** 31 - 1;
@@ -21,7 +21,7 @@ export class TestedNetwork {
   private randomState = 123_456_789;
   private scheduled: {readonly atMs: number; readonly callback: () => void}[] = [];
 
-  constructor(private readonly run: CaseRun, name = 'a new network') {
+  constructor(protected readonly run: CaseRun, name = 'a new network') {
     run.given(`${name} of S1, S2 and S3`);
     const {RaftNetwork} =
       run.load<{RaftNetwork: new (options: NetworkOptions) => Network}>('network');
@@ -72,7 +72,7 @@ export class TestedNetwork {
     }, 'receive');
   }
 
-  private runDueCallbacks(): void {
+  protected runDueCallbacks(): void {
     for (;;) {
       const position = this.scheduled.findIndex(({atMs}) => atMs <= this.nowMs);
       if (position === -1) return;

@@ -75,6 +75,19 @@ export const tests = [
     }
   }),
 
+  directCase({
+    step: 4, name: 'direct-answer-frees', calls: RECEIVED, alsoCalls: [APPENDED],
+    title: 'resultsReceived frees a follower that has answered, so that it gets the next entry',
+  }, async run => {
+    const leader = await startLeader(run);
+    await append(run, leader, 'x');
+    await append(run, leader, 'y');
+    expectSent(run, leader, {
+      command: 'y', to: 'S2',
+      why: 'S2 has accepted the entry before this one, so it is no longer busy.',
+    });
+  }),
+
   directTest({
     step: 4, name: 'direct-skips-busy', calls: APPENDED, alsoCalls: [RECEIVED],
     title: 'entriesAppended repeats no entry to a busy follower, and still sends to the others',

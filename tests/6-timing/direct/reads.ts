@@ -34,17 +34,11 @@ const IS_ALONE = {
     'comes.',
 };
 
-/** A read that is allowed too early may come from a wrong count, or from counting old answers. */
 function explainMinority(servers: number, silentCount: number): string {
   const answering = servers - silentCount;
-  const count = `${answering} of ${servers} servers`;
-  if (answering === 1) {
-    return 'Nobody has answered since this read arrived, and answers to an earlier round do not ' +
-      `count. The leader alone is ${count}, which is not more than half.`;
-  }
-  return 'Only one follower has answered since this read arrived, and answers to an earlier ' +
-    `round do not count. A follower counts once, so with the leader that is ${count}, which is ` +
-    'not more than half.';
+  const count = `${answering} of ${servers} servers, which is not more than half.`;
+  if (answering === 1) return `No follower has answered this round. The leader alone is ${count}`;
+  return `One follower has answered this round, and counts once. With the leader that is ${count}`;
 }
 
 /** Starts a leader that has answered one read, so an entry of its term is applied. */
@@ -105,6 +99,20 @@ export const tests = [
       'One entry per term is enough. An entry for each read costs a write on every disk.');
     run.expect('the number of requests from S1 to itself', requestsTo(leader, 'S1').length, 0,
       'server.servers includes the leader, which counts itself without a request.');
+  }),
+
+  // A count that is off by one cannot make a majority of five out of the leader alone.
+  directCase({
+    step: 5, name: 'direct-read-new-answers', calls: READ, alsoCalls: [ANSWERED],
+    title: 'read waits for new answers, even if an earlier read has been confirmed',
+  }, async run => {
+    const leader = await startAfterRead(run, 5);
+    leader.letAnswer(leader.server.others, 'nothing');
+    await expectSoon(run, [beginRead(run, leader)], {
+      status: PENDING,
+      why: 'The followers answered for an earlier read, but none of them has answered since this ' +
+        'read arrived. Answers to an earlier round must not count for a new one.',
+    });
   }),
 
   directTest({

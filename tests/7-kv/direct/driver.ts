@@ -94,16 +94,19 @@ class TestedDriver {
     this.driver.receive('S2', effects);
   }
 
+  /** Brings an input, and waits until its sync has begun. */
+  async receiveAndSync(effects: string): Promise<void> {
+    this.receive(effects);
+    // A driver may let more inputs gather before it syncs.
+    for (let waits = 0; waits < 5 && this.unfinishedWrites.length === 0; waits++) {
+      await this.run.settle(SETTLING_MS);
+    }
+    this.expectWriting();
+  }
+
   /** Lets inputs arrive during a sync, so that they are one batch when it has resolved. */
   async takeAsBatch(inputs: readonly string[]): Promise<void> {
-    await this.run.setUp('a sync that is running', async () => {
-      this.receive('append r0, sync');
-      // A driver may let more inputs gather before it syncs.
-      for (let waits = 0; waits < 5 && this.unfinishedWrites.length === 0; waits++) {
-        await this.run.settle(SETTLING_MS);
-      }
-      this.expectWriting();
-    });
+    await this.run.setUp('a sync that is running', () => this.receiveAndSync('append r0, sync'));
     for (const input of inputs) this.receive(input);
     await this.finishWrite('the sync of r0 resolves');
   }
@@ -195,6 +198,30 @@ function expectTimerInputs(run: CaseRun, {timerCount}: TestedDriver, count: numb
 }
 
 export const tests = [
+  directCase({
+    step: 4, name: 'direct-sends-effect', calls: 'driver.Driver',
+    title: 'Driver gives an input to the machine, and sends the message that results',
+  }, async run => {
+    const tested = new TestedDriver(run);
+    tested.receive('send A');
+    await run.settle(SETTLING_MS);
+    await tested.finishAllWrites();
+    run.expect('the list of sent messages', tested.sent, ['A'],
+      'The machine answers this input with one send effect. The driver passes it to parts.send.');
+  }),
+
+  directCase({
+    step: 4, name: 'direct-waits-for-sync', calls: 'driver.Driver',
+    title: 'Driver holds a message until the sync before it has resolved',
+  }, async run => {
+    const tested = new TestedDriver(run);
+    await run.because('A sync effect asks the driver to call disk.sync.', () =>
+      tested.receiveAndSync('append r1, sync, send A'));
+    tested.expectSent([[]], AFTER_SYNC);
+    await tested.finishAllWrites();
+    tested.expectSent([['A']]);
+  }),
+
   directCase({
     step: 4, name: 'direct-append-alone', calls: 'driver.Driver',
     title: 'Driver sends a message after an append that has no sync',

@@ -136,6 +136,8 @@ const requestTests = [
     raft.apply(null);
     raft.apply(withoutSession(append('x', 'b')));
     raft.becomeLeader();
+    await run.setUp('a leader that answers a read', () =>
+      raft.expectOutcome(sentBy('bob', 1, get('y')), null));
     await raft.expectOutcome(READ, 'ab',
       'No request waits on a follower, but it may be the next leader. So it applies every write.');
   }),

@@ -31,12 +31,21 @@ const FIELDS_BY_MESSAGE: Partial<Record<RaftMessage['type'], readonly Field[]>> 
 };
 
 const ROUND_TRIP = 'The mistake may be in restore, or in the records that answer wrote.';
-const LOST_TERM = `A server that forgets its term can vote in that term again. ${ROUND_TRIP}`;
-const LOST_VOTE = `A vote must last for exactly its own term. ${ROUND_TRIP}`;
 const LOST_SNAPSHOT = 'The entries that a snapshot covers are gone, so nothing else can bring ' +
   `that state back. ${ROUND_TRIP}`;
-const WRONG_LOG = 'The leader relies on the entries that this server has acknowledged. ' +
-  `changes.log replaces the log from index \`from\` on, counted from index 1. ${ROUND_TRIP}`;
+const APPEND_REASONS = {
+  term: `A server that forgets its term can vote in that term again. ${ROUND_TRIP}`,
+  vote: `A vote must last for exactly its own term. ${ROUND_TRIP}`,
+  log: 'The leader relies on the entries that this server has acknowledged. ' +
+    `changes.log replaces the log from index \`from\` on, counted from index 1. ${ROUND_TRIP}`,
+};
+const REWRITES = 'S1 has just saved a snapshot. That rewrite replaces all records, so it must hold';
+const REWRITE_REASONS = {
+  term: `${REWRITES} the term too. ${ROUND_TRIP}`,
+  vote: `${REWRITES} the vote too. ${ROUND_TRIP}`,
+  log: `${REWRITES} the rest of the log too. restore must come to these entries after the ` +
+    'snapshot, because log.resetTo empties the log.',
+};
 const HALF_WRITTEN = 'A crash can come between any two calls of the disk. The records that are ' +
   'left must still hold';
 
@@ -108,16 +117,17 @@ export function expectRestored(run: CaseRun, saving: SavingServer): SavingServer
   const restarted = saving.restart(saving.disk.written);
   const actual = restarted.server.state;
   const snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
-  run.expect('currentTerm', actual.currentTerm, expected.currentTerm, LOST_TERM);
+  const reasons = saving.hasNewSnapshot ? REWRITE_REASONS : APPEND_REASONS;
+  run.expect('currentTerm', actual.currentTerm, expected.currentTerm, reasons.term);
   // A server may take a missing vote for none.
-  run.expect('votedFor', actual.votedFor ?? null, expected.votedFor, LOST_VOTE);
+  run.expect('votedFor', actual.votedFor ?? null, expected.votedFor, reasons.vote);
   run.expect('state.snapshot', actual.snapshot, expected.snapshot, LOST_SNAPSHOT);
   if (snapshotIndex > 0) {
     run.expect(`log.termAt(${snapshotIndex})`,
       actual.log.termAt(snapshotIndex), state.log.termAt(snapshotIndex),
       'After a restart, the log must start where the snapshot ends. Use log.resetTo for that.');
   }
-  run.because(WRONG_LOG, () => {
+  run.because(reasons.log, () => {
     run.expect('log.lastIndex', actual.log.lastIndex, state.log.lastIndex);
     const entries = persistentState(actual).log;
     run.expect('log', logTerms(entries), logTerms(expected.log));

@@ -85,6 +85,8 @@ class WatchedDisk extends TestDisk {
 export class SavingServer {
   readonly server: TestServer;
   readonly disk: WatchedDisk;
+  /** True if the last input has brought a new snapshot. */
+  hasNewSnapshot = false;
   private readonly persistence: PersistenceRules;
   private readonly logWatch = new LogWatch();
 
@@ -128,6 +130,7 @@ export class SavingServer {
       log: this.logWatch.changedSuffix(state.log),
       snapshot: state.snapshot !== before.snapshot,
     };
+    this.hasNewSnapshot = changes.snapshot;
     const sent: Answered['sent'][number][] = [];
     disk.crashStates = [];
     disk.syncs = 0;

@@ -64,14 +64,18 @@ interface Start {
   readonly entries: readonly unknown[];
 }
 
+function logWithTerms(run: CaseRun, terms: string): Log {
+  run.given(`a log with the terms ${terms}`);
+  const log = new (run.load<{RaftLog: new () => Log}>('log').RaftLog)();
+  for (const entry of logEntries(terms)) log.append(entry);
+  return log;
+}
+
 /** Makes a log whose entries up to index 4 are in a snapshot, and are followed by `terms`. */
 function logAfterSnapshot(run: CaseRun, terms: string): Log {
   const {lastIncludedIndex, lastIncludedTerm} = SNAPSHOT;
-  const allTerms = `1 1 3 3 ${terms}`.trim();
-  run.given(`a log with the terms ${allTerms}`);
   return run.setUp(`a log that starts after index ${lastIncludedIndex}`, () => {
-    const log = new (run.load<{RaftLog: new () => Log}>('log').RaftLog)();
-    for (const entry of logEntries(allTerms)) log.append(entry);
+    const log = logWithTerms(run, `1 1 3 3 ${terms}`.trim());
     run.call(log, 'discardThrough', lastIncludedIndex);
     run.expect('lastIncludedIndex', log.lastIncludedIndex, lastIncludedIndex);
     run.expect('lastIncludedTerm', log.lastIncludedTerm, lastIncludedTerm);
@@ -86,6 +90,20 @@ function request(prevLogIndex: number, prevLogTerm: number, terms: string) {
 
 // The log's tests come first, because a mistake in the log also fails the tests of its callers.
 export const tests = [
+  directTest({
+    step: 2, name: 'direct-log-discards', calls: 'log.discardThrough',
+    title: 'discardThrough remembers the index and the term of the last entry that it discards',
+  }, [{index: 2, term: 5}, {index: 3, term: 7}], (run, {index, term}) => {
+    const terms = '4 5 7';
+    const log = logWithTerms(run, terms);
+    run.call(log, 'discardThrough', index);
+    run.expect('lastIncludedIndex', log.lastIncludedIndex, index,
+      'lastIncludedIndex is the index of the last entry that the log has discarded.');
+    run.expect('lastIncludedTerm', log.lastIncludedTerm, term,
+      `The log had the terms ${terms}, so entry ${index} had term ${term}. Read that term before ` +
+        'you change anything in the log.');
+  }),
+
   directTest({
     step: 2, name: 'direct-log-last-index', calls: 'log.lastIndex',
     alsoCalls: ['log.discardThrough'],
@@ -128,13 +146,13 @@ export const tests = [
   }, BOUNDARIES, (run, {index, term, why}) => run.because(why, () => {
     run.given('a new log');
     const log = new (run.load<{RaftLog: new () => Log}>('log').RaftLog)();
-    const entries = ['a', 'b', 'c'].map(command => ({term, command}));
+    const entries = ['a', 'b', 'c'].map((command, position) => ({term: term + position, command}));
     run.call(log, 'resetTo', index, term);
     expectStart(run, log, {index, term, entries: []});
     run.call(log, 'appendEntries', index, term, entries);
     expectStart(run, log, {index, term, entries});
     run.call(log, 'discardThrough', index + 2);
-    expectStart(run, log, {index: index + 2, term, entries: entries.slice(2)});
+    expectStart(run, log, {index: index + 2, term: term + 1, entries: entries.slice(2)});
   })),
 
   directTest({

@@ -1,5 +1,5 @@
 /**
- * Direct tests of the transport, for rules that no graded test of their own step checks.
+ * Direct tests of the transport: the plain cases, and rules that no graded test of the step checks.
  *
  * Source: labs/7-kv/d-runtime.md.
  * Read next: driver.ts.
@@ -39,7 +39,11 @@ interface Transport {
 /** The test plays the other end of this connection. */
 class PlayedConnection implements Connection {
   readonly bytesQueued = 0;
-  readonly write = (): void => this.run.count('calls of connection.write');
+  isWritten = false;
+  readonly write = (): void => {
+    this.run.count('calls of connection.write');
+    this.isWritten = true;
+  };
   readonly close = (): void => this.run.count('calls of connection.close');
   private readonly byteListeners: ((bytes: Uint8Array) => void)[] = [];
   private readonly closeListeners: (() => void)[] = [];
@@ -188,6 +192,33 @@ async function expectAttemptPerRareMessage(
 }
 
 export const tests = [
+  directCase({
+    step: 2, name: 'direct-delivers', calls: 'transport.Transport',
+    title: 'Transport delivers a message from a server that has introduced itself',
+  }, async run => {
+    const tested = new TestedTransport(run);
+    const connection = await tested.open('first');
+    await connection.say({from: 'S2'}, 'a');
+    run.expect('the list of deliveries', tested.delivered, [['S2', 'a']],
+      'The first frame of a connection names its sender. Each later one goes to parts.deliver.');
+  }),
+
+  directCase({
+    step: 2, name: 'direct-writes', calls: 'transport.send', alsoCalls: ['transport.Transport'],
+    title: 'Transport.send opens a connection, and writes to it',
+  }, async run => {
+    const connection = new PlayedConnection(run);
+    const {transport} = new TestedTransport(run, () => Promise.resolve(connection));
+    run.call(transport, 'send', 'S2', 'a');
+    await run.wait(RECONNECT_MS);
+    if (connection.isWritten) return;
+    run.failInWords({
+      name: 'connection.write', actual: 'not called', expected: 'called',
+      why: 'sockets.connect gives a connection. Once it is open, write the introduction, and ' +
+        'then the message.',
+    });
+  }),
+
   directCase({
     step: 2, name: 'direct-frame-limit', calls: 'transport.Transport',
     title: 'Transport delivers a frame of frameBytesMax bytes, and skips a longer one',

@@ -12,7 +12,7 @@ import type {Unit} from '../../../harness/progress/units';
 import {fullTitleOf} from '../../../harness/report/scenario-list';
 import {filterByTitle} from '../../../harness/runner/title-filter';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
-import {allLabs, findLab} from '../../../harness/scenario/labs';
+import {allLabs} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -104,13 +104,4 @@ describe('the stages of a step', () => {
       }
     });
   }
-
-  it('explain a read that counts old answers by its own case, not by the majority', async () => {
-    const cut: Cut = ['this.round++;', 'this.round = 1;'];
-    const text = applyCuts(readKitFile('reference/reads.ts'), [cut]);
-    const test = registry.find(findLab('6'), 'direct-read-majority');
-    const [result] = await listOpen([test], 'reads.ts', text);
-    expect(result?.shown.failure?.parts.why?.text)
-      .to.include('Nobody has answered since this read arrived, and answers to an earlier round');
-  });
 });

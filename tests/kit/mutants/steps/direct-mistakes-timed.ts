@@ -437,6 +437,6 @@ ${CHECKS_TERM}`]],
       'entries: log.entriesFrom(from)',
       'entries: log.entriesFrom(from).slice(0, 4096)',
     ]],
-    says: 'log.lastIndex is 4098', why: 'has acknowledged',
+    says: 'log.lastIndex is 4098', why: 'the rest of the log too',
   },
 ];
