@@ -70,7 +70,9 @@ function chooseWay(store: ProgressStore, way: string): void {
   }
   if (store.canTakeShortWay()) {
     if (store.saveWay(way)) return;
-    throw new WrongUse('your choice could not be saved in build/progress/');
+    const advice = output.adviseOnAccess?.()?.join('\n');
+    const refusal = new WrongUse('your choice could not be saved in build/progress/');
+    throw advice === undefined ? refusal : Object.assign(refusal, {advice});
   }
   if (way === 'full') return;
   if (isCourseCopy()) throw new WrongUse('a course grades whole labs, so it keeps the full order');

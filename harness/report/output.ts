@@ -8,6 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {userFolder} from '../host/folders.js';
 import type {ScenarioResult} from '../scenario/outcome';
+import {computedOnce} from '../system/computed-once';
 import {progress} from '../system/progress';
 import {toAscii} from '../world/text-layout';
 import type {Trace} from '../world/trace';
@@ -40,6 +41,8 @@ export interface Output extends TraceFiles {
   pictureLinks?: PictureLinks | undefined;
   /** Says how to open a picture that a report names so, unless a click does that. */
   adviseOnPicture?(shownAs: string): string | undefined;
+  /** Says what to do, if this user may not write to build/ or traces/. */
+  adviseOnAccess?(): readonly string[] | undefined;
   /** The folder that has traces/. */
   readonly folder: string;
   isTerminal(): boolean;
@@ -55,7 +58,7 @@ export interface Output extends TraceFiles {
 }
 
 const TRACES = 'traces';
-const traceFiles = traceFilesIn(path.join(userFolder, TRACES), TRACES);
+const traceFiles = traceFilesIn(path.join(userFolder, TRACES), TRACES, computedOnce(warnOfTraces));
 
 export const output: Output = {
   folder: userFolder,
@@ -72,7 +75,18 @@ export const output: Output = {
   ...traceFiles,
   keepPicture: keepLinkedPicture,
   adviseOnPicture,
+  adviseOnAccess,
 };
+
+function adviseOnAccess(): readonly string[] | undefined {
+  return (require('./write-access') as typeof import('./write-access')).adviseOnAccess();
+}
+
+function warnOfTraces(): void {
+  const lines = [`A file could not be saved in ${TRACES}/.`, ...adviseOnAccess() ?? []];
+  progress.hide();
+  process.stderr.write(`${lines.join('\n')}\n`);
+}
 
 function keepLinkedPicture(name: string, run: DrawnRun): string | null {
   const shownAs = traceFiles.keepPicture(name, run);
@@ -107,7 +121,7 @@ function saveEditedStory(file: string, text: string): void {
   fs.writeFileSync(copy, text);
 }
 
-export function traceFilesIn(folder: string, shownAs: string): TraceFiles {
+export function traceFilesIn(folder: string, shownAs: string, warn?: () => void): TraceFiles {
   return {
     keepTrace(name, text) {
       try {
@@ -115,6 +129,7 @@ export function traceFilesIn(folder: string, shownAs: string): TraceFiles {
         if (name.endsWith('.story')) saveEditedStory(path.join(folder, name), text);
         fs.writeFileSync(path.join(folder, name), text);
       } catch {
+        warn?.();
         return null;
       }
       return `${shownAs}/${name}`;

@@ -17,6 +17,7 @@ import {
 } from '../progress/way-progress';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {output} from '../report/output';
 import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {canRunHere} from '../scenario/definition';
@@ -147,7 +148,8 @@ export class RunProgress {
     // The reference is no student's work, so nothing is done and nothing comes next.
     if (testsKitSolution(this.run)) return [];
     const finished = {results, typeErrors, runNumber};
-    const lines = isSaved ? [] : ['This run could not be saved in build/progress/.'];
+    const lines = isSaved ? []
+      : ['This run could not be saved in build/progress/.', ...output.adviseOnAccess?.() ?? []];
     const warning = subject.program ? loadStaleBuild().warnOfStaleBuild(subject.program) : [];
     lines.push(...warning.map(line => tidy(line, look)));
     const standings = store.standings();

@@ -13,9 +13,11 @@ import path from 'node:path';
 import {buildFolder, packageFolder, TYPES} from '../host/folders.js';
 import {listTooDeepFiles, root} from '../host/register.js';
 import {uniqueName} from '../system/held-files.js';
+import {mayWrite} from '../system/may-write';
 import {STUDENT_FILES_MS, compilerEnvironment, typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
+import {temporaryFolder} from '../system/temporary-folder';
 import {ABSENT, TEST_MODULES} from '../protocols/given-files';
 import {contractModules} from './subject';
 import type {Subject} from './subject';
@@ -148,9 +150,10 @@ function findReasonToGiveUp(
 
 /** A tsconfig of its own: any folder may be the subject, and `#solution` must lead into it. */
 function writeProject(subject: Subject, options: object, onlyFiles?: readonly string[]): string {
-  fs.mkdirSync(buildFolder, {recursive: true});
+  const folder = mayWrite(buildFolder) ? buildFolder : temporaryFolder();
+  fs.mkdirSync(folder, {recursive: true});
   const name = `${uniqueName('tsconfig')}.${path.basename(subject.folder)}`;
-  const project = path.join(buildFolder, `${name}.json`);
+  const project = path.join(folder, `${name}.json`);
   const files = onlyFiles === undefined
     ? {include: [asPattern(path.join(subject.folder, '*.ts'))]}
     // Without `include` the kit's own would be inherited: all of its files.
