@@ -60,6 +60,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly tracePathOf?: (result: ScenarioResult) => string | null;
   /** This repeats the run with --verbose. Without it, advice names only that option. */
   readonly verboseCommand?: string | undefined;
+  /** After a run of whole labs, this gives the command of a failed test's step. */
+  readonly stepCommandFor?: (result: ScenarioResult) => string | undefined;
   /** Reads the student's files. Without it, the report quotes no code. */
   readonly readCode?: CodeReader;
   /** Lines that the command prints before and after the report. */

@@ -1,7 +1,7 @@
 /**
  * Lays out a last screen for a terminal below 24 rows or 100 columns, as in VS Code.
  *
- * Promises: the test's title, the claim, one row of suspects and the warning about lost data always
+ * Promises: the test's title, the claim, up to four suspects and the warning about lost data always
  * stay. Spare rows go to sentences before data.
  * Read next: last-screen.ts, which prints the whole form of a shortened section above the screen.
  */
@@ -22,6 +22,8 @@ import type {Forms, Lines, ScreenRoom, SizedLook} from './screen-sections';
 const WIDTH_MIN = 30;
 /** Longer lines are hard to read, even if the terminal has room for them. */
 const WIDTH_MAX = 130;
+/** Few readers go beyond this many suspects. */
+const SUSPECTS_MAX = 4;
 const EXPECTED = /^[Ee]xpected\b/;
 /** A sentence grows row by row, so that no data takes a row that it needs. */
 const SENTENCE_ROWS = [1, 2, 3, 4, 5, Infinity];
@@ -140,12 +142,15 @@ function suspectForms({explained, result}: ToldProblem, look: ShortLook): Forms 
   const {place, line, remark, otherPlaces = [], isUnsure = false} = fixFirst;
   const list = (others: Lines): Lines =>
     labelledLines(isUnsure ? 'Suspects:' : 'Fix first:', [place, ...others].join(', '), look);
-  const first = clipLines(list(otherPlaces.map(other => other.replace(/ \(.*/, ''))), 1, look);
+  const named = otherPlaces.slice(0, SUSPECTS_MAX - 1);
+  const first = clipLines(list(named.map(other => other.replace(/ \(.*/, ''))), 1, look);
   const quote = paintQuote(look.quotes?.ofFixFirst, {...look, hasShortQuotes: true},
     {width: look.width});
   const rest = [...remark === undefined ? [] : labelledLines('', remark, look), ...quote];
   const proven = line === undefined ? first : [...first, ...quote];
-  return [first, proven, [...first, ...rest], [...list(otherPlaces), ...rest]];
+  // No turn reaches the last form, so it is printed above the screen.
+  const lists = [named, otherPlaces].map(others => [...list(others), ...rest]);
+  return [first, proven, [...first, ...rest], ...lists];
 }
 
 /** A run that has ended always shows its command. A watch says that it waits for a save. */

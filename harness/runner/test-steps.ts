@@ -4,7 +4,7 @@
  * Read next: report/order-of-problems.ts; progress/units.ts.
  */
 import {readUnit} from '../progress/read-unit';
-import {canStayOpen, findStepNumber} from '../progress/units';
+import {NO_STEP, canStayOpen, findStepNumber} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {pointsAtItsCode} from '../report/order-of-problems';
 import {resultSymptom} from '../report/problems';
@@ -13,6 +13,8 @@ import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
+import {registry} from '../scenario/registry';
+import type {TestRequest} from '../system/test-command';
 
 /** A direct test has one function, and a graded test of labs such as 1 and 2 has one object. */
 export function testsOneFunctionOrObject({options}: ScenarioDefinition): boolean {
@@ -38,6 +40,14 @@ export function isInOpenStep(test: ScenarioDefinition): boolean {
   if (labNumbered(test.lab)?.usableAfterStep === undefined) return false;
   const unit = readUnitOf(test);
   return canStayOpen(unit, findStepNumber(unit, fullTitleOf(test)));
+}
+
+/** Undefined for a test that no step runs, such as a hidden one or a student's own. */
+export function findStepRequest(test: ScenarioDefinition): TestRequest | undefined {
+  const unit = readUnitOf(test);
+  const step = findStepNumber(unit, fullTitleOf(test));
+  const isOfStep = step !== NO_STEP && registry.homeScenariosOf(unit).includes(test);
+  return isOfStep ? {words: [unit.word], step} : undefined;
 }
 
 export function readUnitOf(test: ScenarioDefinition): Unit {

@@ -81,6 +81,13 @@ describe('a student\'s progress', () => {
     expect(out).to.match(/could not be saved.*step 3/s);
   });
 
+  it('gives the command of the failing step after a whole lab', () => {
+    save('log.ts', 'reference');
+    edit(mine.path, 'log.ts', 'entries.slice(offset).map', 'entries.map');
+    expect(run('test', 'log').out)
+      .to.match(/\nNext: +fix problem 1 .*, and run:\n +npx flotilla test log --step 4 --subject /);
+  });
+
   it('refuses a step without tests', () => {
     const {code, err} = run('test', 'log', '--step', '1', '--list');
     expect(code).to.equal(2);

@@ -208,6 +208,15 @@ describe('the last screen of a short terminal', () => {
     }
   });
 
+  it('names at most four suspects, however much room it has', () => {
+    const found = {fixFirst: {...SUSPECT, remark: 'It ran.'}};
+    for (const rows of [11, 23]) {
+      const text = findVisibleText({result: DIRECT, found}, {rows, columns: 130});
+      const suspects = text.slice(text.lastIndexOf('Suspects:'));
+      expect(suspects).to.include('helper2').but.not.include('helper3');
+    }
+  });
+
   it('prints above the screen all that it has shortened', () => {
     const text = print({result: DIRECT}, optionsFor({rows: 11, columns: 80}));
     for (const end of ['end-of-Call', 'end-of-Got', 'end-of-hint', ...SUSPECT.otherPlaces]) {
