@@ -75,7 +75,7 @@ function reportOptions(run: TestRun, tests: RunningTests): ConsoleReportOptions 
     tracePathOf: result => tests.traces.pathOf(result),
     commandFor: result => commandForTest(result, run), testedSubject: run.subject,
     readCode: readerOnDemand(run.subject), verboseCommand: writeRunCommand(run, ['--verbose']),
-    stepCommandFor: result => writeStepCommand(tests.definitionsByResult.get(result), run),
+    stepCommandFor: result => writeStepCommand(result, run),
     screen: brief ? chooseScreen(run) : undefined, measure: output.size,
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
@@ -131,13 +131,13 @@ function commandForTest(
 }
 
 /** Undefined if the run has chosen tests or seeds, because the step's command would drop those. */
-function writeStepCommand(test: ScenarioDefinition | undefined, run: TestRun): string | undefined {
-  const {options: {step, grep, id}, seeds, subject, judge, lastRun} = run;
-  if (test === undefined || (step ?? grep ?? id ?? seeds ?? judge ?? lastRun) !== undefined) {
+function writeStepCommand(result: ScenarioResult, run: TestRun): string | undefined {
+  const {options: {step, grep, id}, words, seeds, subject, judge, lastRun} = run;
+  if (words.includes(MINE) || (step ?? grep ?? id ?? seeds ?? judge ?? lastRun) !== undefined) {
     return undefined;
   }
   const {findStepRequest} = require('./test-steps') as typeof import('./test-steps');
-  const request = findStepRequest(test);
+  const request = findStepRequest(result);
   const options = subjectOptions(subject.named, subject.namedProgram);
   return request && testCommandHere({...request, options});
 }

@@ -42,12 +42,14 @@ export function isInOpenStep(test: ScenarioDefinition): boolean {
   return canStayOpen(unit, findStepNumber(unit, fullTitleOf(test)));
 }
 
-/** Undefined for a test that no step runs, such as a hidden one or a student's own. */
-export function findStepRequest(test: ScenarioDefinition): TestRequest | undefined {
+/** Undefined for a test that no step runs, such as a hidden one. */
+export function findStepRequest(result: ScenarioResult): TestRequest | undefined {
+  const lab = labNumbered(result.lab);
+  const test = lab && registry.homeScenariosOf({lab}).find(({name}) => name === result.name);
+  if (test === undefined) return undefined;
   const unit = readUnitOf(test);
   const step = findStepNumber(unit, fullTitleOf(test));
-  const isOfStep = step !== NO_STEP && registry.homeScenariosOf(unit).includes(test);
-  return isOfStep ? {words: [unit.word], step} : undefined;
+  return step === NO_STEP ? undefined : {words: [unit.word], step};
 }
 
 export function readUnitOf(test: ScenarioDefinition): Unit {
