@@ -5,13 +5,10 @@
  * Read next: points/reach.ts; guess-matters.ts, which collects these.
  */
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
-import {labInputsKey} from '../journal/lab-inputs';
-import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming, canConfirm} from '../points/confirmations';
+import {adviseConfirming} from '../points/confirmations';
 import {settledPoints} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
@@ -20,6 +17,7 @@ import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {mapGradesByPerson} from './course-notes';
+import {countedChecksum, findRivalUploads} from './rival-uploads';
 
 type GradesByPerson = ReadonlyMap<Person, Grade>;
 
@@ -60,53 +58,6 @@ function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant
   return `the hold of ${entry.name}`;
 }
 
-/** Finds the teams that have different work under several names in one download. */
-function findRivalUploads(grades: ClassGrades): readonly Matter[] {
-  const items = grades.grades.flatMap(grade => {
-    const row = grades.rowOf(grade)!;
-    const shared = row.handIns.filter(handIn => grades.people.ownersOf(handIn).length > 1);
-    return grade.labs.flatMap(({lab}) => listRivals(shared, lab).flatMap(rivals => {
-      const team = [...new Set(rivals.flatMap(handIn => grades.people.ownersOf(handIn)))];
-      const scores = rivals.map(handIn => describeUpload(handIn, {lab, row, grade, grades}));
-      const shown = `lab ${lab}, ${scores.join(' and ')}`;
-      const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({digest}) => digest)]};
-      return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
-    }));
-  });
-  const howToRemove = canConfirm(grades)
-    ? 'course withdraw STUDENT LAB CHECKSUM takes one out'
-    : 'if the wrong one counts, override its points in the policy';
-  const remedy = howToRemove + adviseConfirming('if the right one counts,', grades);
-  return listingMatter(`Members of one team have uploaded different work (${remedy})`, items,
-    ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT);
-}
-
-/** Returns the last upload under each name, for the last download in which they differ. */
-function listRivals(handIns: readonly HandIn[], lab: number): readonly (readonly HandIn[])[] {
-  const ofLab = handIns.filter(({asked, refused}) => asked.includes(lab) && refused === undefined);
-  const byDownload = groupedBy(ofLab, ({actIds}) => actIds[0] ?? '');
-  return [...byDownload.values()]
-    .map(uploads => [...new Map(uploads.map(handIn => [handIn.submission, handIn])).values()])
-    .filter(uploads => new Set(uploads.map(handIn => labInputsKey(handIn, lab))).size > 1)
-    .slice(-1)
-    .map(uploads => uploads.sort((a, b) => a.digest.localeCompare(b.digest)));
-}
-
-interface UploadPlace {
-  readonly lab: number;
-  readonly row: Row;
-  readonly grade: Grade;
-  readonly grades: ClassGrades;
-}
-
-function describeUpload(handIn: HandIn, {lab, row, grade, grades}: UploadPlace): string {
-  const copies = row.handIns.filter(({digest}) => digest === handIn.digest);
-  const {points = 0} = grades.gradeFrom(row, copies).labs.find(one => one.lab === lab) ?? {};
-  const checksum = checksumOf(handIn.digest);
-  const counts = countedChecksum(grade, lab) === checksum ? ', counts' : '';
-  return `${handIn.submission} earns ${points} (checksum ${checksum}${counts})`;
-}
-
 /** Finds the students who stay on a shared submission, while a partner's own one counts for her. */
 function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
   const describe = (person: Person, lab: number): string => {
@@ -142,8 +93,4 @@ function listLeavers(
     if (theirs === undefined || theirs.points === points) return false;
     return findOwn(theirs.checksum).length === 0;
   });
-}
-
-function countedChecksum({labs}: Grade, lab: number): string | undefined {
-  return labs.find(one => one.lab === lab)?.checksum;
 }

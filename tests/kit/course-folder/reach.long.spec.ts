@@ -207,7 +207,8 @@ describe('the reach of a setting', () => {
     });
 
     it('lists both scores of different uploads, until one is withdrawn', async () => {
-      const printed = await grade(1, {s100: 9, s101: 2});
+      await grade(1, {s100: 9}, undefined, -1);
+      const printed = await grade(1, {s101: 2});
       expect(printed).to.include('s100 earns 9').and.include('s101 earns 2');
       expect(printed).to.include('Check course status before you upload');
       await withdraw('otters', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
@@ -215,7 +216,7 @@ describe('the reach of a setting', () => {
       expect(totals()).to.deep.equal([9, 9, 0]);
     });
 
-    it('lists only the last download that has different uploads', async () => {
+    it('lists only each member\'s last upload', async () => {
       await grade(1, {s100: 9, s101: 2}, undefined, -1);
       await grade(1, {s100: 9, s101: 3});
       expect(status()).to.include('s101 earns 3').and.not.include('s101 earns 2');
@@ -228,10 +229,11 @@ describe('the reach of a setting', () => {
         .to.deep.equal(['otters (Ada Lovelace)', 'otters (Ben Moog)', 's102']);
     });
 
-    it('lists neither equal uploads nor a later resubmission', async () => {
+    it('lists no equal uploads, and a better resubmission as harmless', async () => {
       await grade(1, {s100: 5, s101: 5}, undefined, -1);
-      await grade(1, {s101: 9});
       expect(status()).not.to.include('different work');
+      await grade(1, {s101: 9});
+      expect(status()).to.match(/different work.*puts no grade in doubt/);
       expect(totals()).to.deep.equal([9, 9, 0]);
     });
   });

@@ -1,0 +1,106 @@
+/**
+ * Lists the teams whose members have uploaded different work.
+ *
+ * Promises: only the uploads and their times decide, and never the runs that graded them. The item
+ * puts a grade in doubt only if the upload that counts earns less than another.
+ * Read next: partner-matters.ts, which collects these.
+ */
+import {checksumOf} from '../../submission/checksum';
+import {groupedBy} from '../../system/grouped-by';
+import type {HandIn} from '../journal/hand-ins';
+import {labInputsKey} from '../journal/lab-inputs';
+import type {ClassGrades} from '../points/class-grades';
+import {adviseConfirming, canConfirm} from '../points/confirmations';
+import {settledPoints} from '../points/grade';
+import type {Grade} from '../points/grade';
+import type {Matter} from '../reports/formats/report-maker';
+import {asHarmless, IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
+
+interface LabOfTeam {
+  readonly lab: number;
+  readonly grade: Grade;
+  readonly grades: ClassGrades;
+}
+
+interface Rival {
+  readonly handIn: HandIn;
+  /** Lateness is taken off, and points by hand are left out. */
+  readonly points: number;
+}
+
+const DIFFERENT_WORK = 'Members of one team have uploaded different work';
+
+export function findRivalUploads(grades: ClassGrades): readonly Matter[] {
+  const items = grades.grades
+    .flatMap(grade => grade.labs.flatMap(({lab}) => describeRivals({lab, grade, grades})));
+  const howToRemove = canConfirm(grades)
+    ? 'course withdraw STUDENT LAB CHECKSUM takes one out'
+    : 'if the wrong one counts, override its points in the policy';
+  const remedy = howToRemove + adviseConfirming('if the right one counts,', grades);
+  return [
+    ...listingMatter(`${DIFFERENT_WORK}, and the one that counts earns less (${remedy})`,
+      items.filter(({isLoss}) => isLoss),
+      ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT),
+    ...asHarmless(listingMatter(`${DIFFERENT_WORK}, and the best one counts (${remedy})`,
+      items.filter(({isLoss}) => !isLoss),
+      ['team has the best of its uploads', 'teams have the best of their uploads'], IN_TEXT)),
+  ];
+}
+
+function describeRivals(place: LabOfTeam): readonly (MatterItem & {readonly isLoss: boolean})[] {
+  const {lab, grade, grades} = place;
+  const rivals = listRivals(place);
+  if (!haveDifferentCode(rivals.map(({handIn}) => handIn), lab)) return [];
+  const counted = countedChecksum(grade, lab);
+  const scores = rivals.map(({handIn: {submission, digest}, points}) => {
+    const counts = checksumOf(digest) === counted ? ', counts' : '';
+    return `${submission} earns ${points} (checksum ${checksumOf(digest)}${counts})`;
+  });
+  const isLoss = rivals.some(({points}) => points > pointsOfTests(grade, lab));
+  const team = [...new Set(rivals.flatMap(({handIn}) => grades.people.ownersOf(handIn)))];
+  const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({handIn}) => handIn.digest)]};
+  const shown = `lab ${lab}, ${scores.join(' and ')}`;
+  return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades)
+    .map(item => ({...item, isLoss}));
+}
+
+/** Each uploader has one rival: the upload that would count if nobody else had uploaded. */
+function listRivals({lab, grade, grades}: LabOfTeam): readonly Rival[] {
+  const row = grades.rowOf(grade)!;
+  const shared = row.handIns
+    .filter(({asked, digest}) => asked.includes(lab) && digest !== '')
+    .filter(handIn => grades.people.ownersOf(handIn).length > 1);
+  if (!haveDifferentCode(shared, lab)) return [];
+  const byUploader = groupedBy(shared, identifyUploader);
+  if (byUploader.size < 2) return [];
+  // The other labs stay, because they decide how much free time this one has.
+  const ofOtherLabs = row.handIns.filter(({asked}) => !asked.includes(lab));
+  const rivals = [...byUploader.values()].flatMap(own => {
+    const alone = grades.gradeFrom(row, [...ofOtherLabs, ...own]);
+    const handIn = own.findLast(({digest}) => checksumOf(digest) === countedChecksum(alone, lab));
+    return handIn === undefined ? [] : {handIn, points: pointsOfTests(alone, lab)};
+  });
+  return rivals.sort(({handIn: a}, {handIn: b}) =>
+    a.digest.localeCompare(b.digest) || a.submission.localeCompare(b.submission));
+}
+
+/** Gradescope names each of a student's uploads anew, and Brightspace's may lack her number. */
+function identifyUploader({submission, stated}: HandIn): string {
+  const {platform, name} = stated.platformName ?? {};
+  if (platform === 'brightspace') return name ?? submission;
+  if (platform !== 'gradescope' || stated.students === undefined) return submission;
+  return stated.students.map(student => student.email ?? student.id).sort().join();
+}
+
+function haveDifferentCode(handIns: readonly HandIn[], lab: number): boolean {
+  return new Set(handIns.map(handIn => labInputsKey(handIn, lab))).size > 1;
+}
+
+function pointsOfTests(grade: Grade, lab: number): number {
+  return settledPoints({...grade, adjustments: []}, lab) ?? 0;
+}
+
+export function countedChecksum({labs}: Grade, lab: number): string | undefined {
+  return labs.find(graded => graded.lab === lab)?.checksum;
+}
