@@ -179,8 +179,8 @@ export async function runGrading(given: Grading, words?: ProgressWords): Promise
     if (earlier.length > 0) {
       // A run without a sandbox stops here, before it announces any grading.
       await planRun(setup.run);
-      print('Earlier attempts are graded first, because a later one is late, unreadable or ' +
-        `withdrawn: ${nameList([...earlier.at(-1)!.only])}`);
+      print('Earlier attempts are graded first, because a later one is late, unreadable, ' +
+        `withdrawn or of another lab: ${nameList([...earlier.at(-1)!.only])}`);
     }
     for (const [index, {submissions, only}] of earlier.entries()) {
       const watcher = progress.watchEarlierRound(index + 1, earlier.length);

@@ -23,6 +23,7 @@ import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findPartnerMatters} from './partner-matters';
 import {findLoneSections} from './section-matters';
+import {findWrongUploads} from './wrong-uploads';
 
 export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
   return [
@@ -30,7 +31,7 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputMatters(grades),
     ...findMissingLab7Matters(grades), ...findSuppliedWorkMatters(grades),
-    ...findPartnerMatters(grades),
+    ...findPartnerMatters(grades), ...findWrongUploads(grades),
   ];
 }
 

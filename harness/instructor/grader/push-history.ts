@@ -4,6 +4,8 @@
  * Promises: grading any further push would not change the total, whatever the student's deadline.
  * Read next: intake/platforms/pushes.ts; engine/lab-files.ts, which says what a lab's files are.
  */
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
 import {labInputsKey} from '../journal/lab-inputs';
 import {daysLate} from '../points/calendar';
 import {dueDatesIn} from '../points/policy';
@@ -14,6 +16,7 @@ import {labFilesOf} from './engine/lab-files';
 import type {SubmissionFound} from './found';
 import {isPushed, Refused, takenOrRefused} from './intake/submission';
 import type {Attempt, Submission} from './intake/submission';
+import {isOfOtherLabs} from './other-labs';
 import {deadlineFor} from '../points/due-day';
 
 export interface Push {
@@ -24,18 +27,24 @@ export interface Push {
   /** The digest of all its files. */
   readonly digest: string;
   readonly labFiles: SubmissionFound['labFiles'];
+  readonly isOfOtherLabs?: boolean;
 }
 
 /** Returns the pushes that can be read, the oldest first. Other submissions have none. */
-export async function readPushes(repository: Submission): Promise<readonly Push[]> {
+export async function readPushes(
+  repository: Submission, labs: readonly Lab[] = allLabs(),
+): Promise<readonly Push[]> {
   if (!isPushed(repository)) return [];
   const pushes: Push[] = [];
   const states = repository.attempts?.map(attempt => asOfAttempt(repository, attempt));
   for (const submission of states ?? [repository]) {
     const taken = await takenOrRefused(submission);
     if (taken instanceof Refused) continue;
-    const {digest} = taken;
-    pushes.push({submission, pushedAt: submission.attemptAt!, digest, labFiles: labFilesOf(taken)});
+    pushes.push({
+      submission, pushedAt: submission.attemptAt!, digest: taken.digest,
+      labFiles: labFilesOf(taken),
+      isOfOtherLabs: isOfOtherLabs([...taken.texts.keys()], labs.map(({number}) => number)),
+    });
   }
   return pushes;
 }
@@ -58,13 +67,19 @@ export function pushesToGrade(
   const dueDates = dueDatesIn(policy, lab);
   const inOrder = pushes.toSorted((a, b) =>
     Date.parse(pushTime(a, lab)) - Date.parse(pushTime(b, lab)));
-  const lastInTime = inOrder.findLastIndex(push =>
+  const inTime = inOrder.filter(push =>
     isBeforeDueDates(pushTime(push, lab), dueDates, policy) && isWithdrawn?.(push) !== true);
-  const candidates = inOrder.slice(Math.max(0, lastInTime));
+  const counting = findCounting(inTime);
+  const candidates = counting === undefined ? inOrder : inOrder.slice(inOrder.indexOf(counting));
   // A type error may be in any file.
   if (chargesTypeErrors(policy)) return candidates;
   const keys = candidates.map(push => labInputsKey(push, lab));
   return candidates.filter((_, n) => keys[n] !== keys[n - 1]);
+}
+
+/** @param punctual the oldest first. A push without the labs' files replaces none that has some. */
+export function findCounting(punctual: readonly Push[]): Push | undefined {
+  return punctual.findLast(push => !push.isOfOtherLabs) ?? punctual.at(-1);
 }
 
 /** Returns undefined if the grader has no result for this lab. */
@@ -73,7 +88,10 @@ export function pushedHandIn(
 ): LabHandIn | undefined {
   const found = labs.find(graded => graded.lab === lab);
   const dated = {files: push.labFiles[lab]!.digest, writtenAt: undefined};
-  return found && {found, submittedAt: pushTime(push, lab), dated, typeErrors};
+  return found && {
+    found, submittedAt: pushTime(push, lab), dated, typeErrors,
+    ...push.isOfOtherLabs && {isOfOtherLabs: true},
+  };
 }
 
 export function pushTime({submission, pushedAt}: Push, lab: number): string {

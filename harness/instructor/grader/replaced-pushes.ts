@@ -14,7 +14,9 @@ import type {LabHandIn} from '../points/settle';
 import {chargesTypeErrors} from '../points/type-penalty';
 import type {LabFound, SubmissionFound} from './found';
 import type {Submission} from './intake/submission';
-import {isBeforeDueDates, pushedHandIn, pushesToGrade, pushTime, readPushes} from './push-history';
+import {
+  findCounting, isBeforeDueDates, pushedHandIn, pushesToGrade, pushTime, readPushes,
+} from './push-history';
 import type {Push} from './push-history';
 import {describeUnreadPushes} from './unread-pushes';
 
@@ -43,7 +45,7 @@ export async function gradeWithPushes(
   given: Submission, options: PushOptions, gradeLabs: LabsGrader,
 ): Promise<Grade> {
   const {labs, onGrade} = options;
-  const pushes = await readPushes(given);
+  const pushes = await readPushes(given, labs);
   if (pushes.length === 0 || labs.length === 0) {
     const settle = (found: SubmissionFound): Grade => gradeAlone(found, given, options);
     return settle(await gradeLabs(given, labs, onGrade && (found => onGrade(settle(found)))));
@@ -86,8 +88,9 @@ class PushGrading {
     const pushes = pushesToGrade(this.pushes, lab.number, policy);
     const due = dueDateAlone(pushes[0]!.submission, lab.number, this.options);
     const dueDates = due === undefined ? [] : [due];
-    const punctual =
-      pushes.findLastIndex(push => isBeforeDueDates(pushTime(push, lab.number), dueDates, policy));
+    const counting = findCounting(
+      pushes.filter(push => isBeforeDueDates(pushTime(push, lab.number), dueDates, policy)));
+    const punctual = pushes.findIndex(push => push === counting);
     return pushes.flatMap((push, n): readonly LabRun[] => {
       if (n < punctual) return [];
       if (n === punctual) return [{push, lab, kind: 'punctual'}];

@@ -58,6 +58,8 @@ export interface HandIn {
   readonly asked: readonly number[];
   /** Equals `asked`, except that a refused hand-in has the labs of its run. */
   readonly assignment: readonly number[];
+  /** This keeps all labs when a copy is cut down to those of one team, or loses a withdrawn one. */
+  readonly wholeAssignment: readonly number[];
   /** True before schema 4, when its names and times counted for all labs. */
   readonly isOldFormat: boolean;
   /** True since schema 5: its time, and not the order of the runs, says whether it counts. */
@@ -229,11 +231,12 @@ export class HandIns {
     const stated = submittedAt === undefined ? line.stated : {submittedAt, ...line.stated};
     const graded = line.kind === 'found' ? line.found.labs.map(({lab}) => lab) : [];
     const isDated = schema !== undefined && schema >= 5;
+    const assignment = graded.length > 0 && !isDated ? graded : line.labs ?? run?.labs ?? [];
     const about = {
       schema, isDated,
       actIds: line.origin ?? [line.act, line.merge].filter(id => id !== undefined),
       submission, position: this.count++, ...line.at === undefined ? {} : {at: line.at}, stated,
-      assignment: graded.length > 0 && !isDated ? graded : line.labs ?? run?.labs ?? [],
+      assignment, wholeAssignment: assignment,
       isOldFormat: line.schema === undefined, isSample: run !== undefined && isSampleRun(run),
     };
     const {refused} = line.kind === 'found' ? line.found : line;

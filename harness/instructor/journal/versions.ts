@@ -8,6 +8,7 @@
  */
 import {groupedBy} from '../../system/grouped-by';
 import type {LabFound} from '../grader/found';
+import {isOfOtherLabs} from '../grader/other-labs';
 import {cameAgain, cameIn, firstWrittenAt, inputsCameAt, inputsWrittenAt} from './arrivals';
 import type {Arrival} from './arrivals';
 import {gradingThatStands, listFormerVersions} from './former-versions';
@@ -23,6 +24,7 @@ export interface LabResult {
 export interface Version extends LabResult, Arrival {
   /** These are the submission's own, even if its result was found in another one. */
   readonly typeErrors?: readonly string[];
+  readonly isOfOtherLabs?: true;
 }
 
 /** One set of submitted files, as it concerns one lab. */
@@ -55,10 +57,15 @@ function listLabVersions(lab: number, handIns: readonly HandIn[]): readonly Vers
     ...current.flatMap(submitted => datedVersions(lab, submitted, {all, handIns})),
   ];
   return versions.map(version => {
-    const {digest, typeErrors} = version.grading;
+    const {digest, files, typeErrors} = version.grading;
     const inputs = all.find(submitted => submitted.digest === digest)?.inputs;
     const ofSameCode = current.filter(other => other.inputs === inputs).map(({result}) => result!);
-    return {...version, ...findNewerResult(version, ofSameCode), typeErrors};
+    const lines = handIns.filter(handIn => handIn.digest === digest && handIn.asked.includes(lab));
+    const isWrong = isOfOtherLabs(files, [lab, ...lines.flatMap(line => line.wholeAssignment)]);
+    return {
+      ...version, ...findNewerResult(version, ofSameCode), typeErrors,
+      ...isWrong && {isOfOtherLabs: true},
+    };
   });
 }
 

@@ -16,6 +16,8 @@ export interface LabAccount {
   readonly because?: OwnDueDate['because'] | undefined;
   /** The earliest is first. */
   readonly attempts: readonly Attempt[];
+  /** True if an upload of other labs was passed over. It is no attempt at this lab. */
+  readonly hasPassedOver?: true;
   /** The attempts' points include tests with these visibilities. */
   readonly visibilities: readonly Visibility[];
   readonly forStaff?: StaffAccount;
@@ -34,6 +36,8 @@ export interface Attempt {
   /** True if Canvas marks it late and gives no time. */
   readonly isTimeUnknown?: boolean | undefined;
   readonly isCounted: boolean;
+  /** True if it has no file of any lab of its assignment. */
+  readonly isOfOtherLabs?: true | undefined;
   readonly standing: Standing;
   /** Absent if it was on time. */
   readonly delay?: Pick<Lateness, 'daysLate'> & {readonly hoursLate?: number | undefined};

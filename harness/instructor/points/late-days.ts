@@ -30,6 +30,8 @@ export interface HandedIn extends HandInTime {
   readonly adjustment?: number;
   /** The excused days that its partners have beyond the student's own. */
   readonly partnerDays?: number;
+  /** True if it has no file of any lab of its assignment. */
+  readonly isOfOtherLabs?: true;
 }
 
 interface Choice {
@@ -70,6 +72,12 @@ export function countLateDays(
     ...given.excused + given.free === 0 ? {}
       : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: Math.max(0, left.excused) + left.free},
   };
+}
+
+/** An upload of other labs counts only if the student has nothing else. */
+export function withoutWrongUploads(handIns: readonly HandedIn[]): readonly HandedIn[] {
+  const right = handIns.filter(({isOfOtherLabs}) => isOfOtherLabs !== true);
+  return right.length > 0 ? right : handIns;
 }
 
 /** Returns what lateness would take from a hand-in that may spend all of this time. */

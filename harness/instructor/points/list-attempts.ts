@@ -9,7 +9,7 @@ import {handedInMs} from '../journal/hand-in-order';
 import {roundPoints} from './grade';
 import type {Lateness} from './grade';
 import type {Attempt, LabAccount, SpareTime, SpentTime, Standing} from './lab-account';
-import {isHandInLate, lastPunctual, latenessIfCounted} from './late-days';
+import {isHandInLate, lastPunctual, latenessIfCounted, withoutWrongUploads} from './late-days';
 import type {HandedIn} from './late-days';
 import {lateRuleFrom} from './late-rule';
 import {coveredTime} from './lateness';
@@ -46,10 +46,11 @@ export function listAttempts(labs: readonly LabAttempts[], terms: Terms): readon
   const rule = lateRuleFrom(policy.late);
   let spare: SpareTime = {excused: excusedDays * rule.unitsPerDay, free: rule.free};
   return labs.map(attempts => {
-    const {lab, standing, withdrawn} = attempts;
+    const {lab, withdrawn} = attempts;
+    const standing = withoutWrongUploads(attempts.standing);
     const counted = choice.counted.find(({grade}) => grade.lab === lab);
     const late = choice.late.find(lateness => lateness.lab === lab);
-    const labChoice = {...attempts, ...terms, counted, late, spare};
+    const labChoice = {...attempts, ...terms, standing, counted, late, spare};
     const spent = findSpentTime(labChoice);
     if (spent !== undefined) spare = {excused: spare.excused - spent.excused, free: spent.freeLeft};
     const all = [...standing, ...withdrawn].sort((a, b) => handedInMs(a) - handedInMs(b));
@@ -61,6 +62,7 @@ export function listAttempts(labs: readonly LabAttempts[], terms: Terms): readon
       lab,
       dueAt: policy.labs[lab]?.due,
       attempts: all.map(handIn => describeAttempt(handIn, labChoice)),
+      ...standing.length < attempts.standing.length && {hasPassedOver: true},
       visibilities: [...visibilities],
       forStaff: {spent},
     };
@@ -85,13 +87,14 @@ function findSpentTime(choice: LabChoice): SpentTime | undefined {
 
 function describeAttempt(handIn: HandedIn, choice: LabChoice): Attempt {
   const {counted, spare, policy} = choice;
-  const {submittedAt, isByFileTimes, isTimeUnknown, typeErrors = []} = handIn;
+  const {submittedAt, isByFileTimes, isTimeUnknown, isOfOtherLabs, typeErrors = []} = handIn;
   const isCounted = counted !== undefined && isSameAttempt(handIn, counted);
   const late = isCounted ? choice.late : latenessIfCounted(handIn, spare, policy);
   const hasCostlyErrors = chargesTypeErrors(policy) && typeErrors.length > 0;
   return {
     submittedAt: isTimeUnknown ? undefined : submittedAt,
     isByFileTimes, isTimeUnknown, isCounted,
+    ...isOfOtherLabs && {isOfOtherLabs},
     standing: isCounted ? whyItCounts(choice) : whyItDoesNotCount(handIn, late, choice),
     ...late && {delay: {daysLate: late.daysLate, hoursLate: late.hours?.late}},
     result: {points: handIn.grade.points, late},

@@ -92,7 +92,7 @@ function gradeWith(
   const withoutTypeErrors = settledFor(row, {labs}, of);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
     lastThatCounts(labs, withoutTypeErrors) ?? describedBy(row.handIns);
-  const {renamedFiles, unclearFiles, fileOrigins, release} = about;
+  const {renamedFiles, unclearFiles, release} = about;
   const settled =
     typeErrors.length === 0 ? withoutTypeErrors : settledFor(row, {labs, typeErrors}, of);
   const hasCountedErrors = ({grading}: HandIn): boolean =>
@@ -100,6 +100,8 @@ function gradeWith(
   const typeErrorQuote = settled.typeErrors === typeErrors
     ? about.typeErrorQuote : row.handIns.find(hasCountedErrors)?.grading?.typeErrorQuote;
   const why = newest?.refused;
+  const origins = [...about.fileOrigins ?? [], ...describePassedOver(settled.accounts)];
+  const fileOrigins = origins.length === 0 ? undefined : origins;
   return {
     ...aboutRow(row, of), kit, sandbox: findWeakSandbox(labs, settled) ?? sandbox, digest,
     ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
@@ -111,6 +113,12 @@ function gradeWith(
     ])],
     ...settled, ...definedFields({times}),
   };
+}
+
+function describePassedOver(accounts: Grade['accounts'] = []): readonly string[] {
+  return accounts
+    .filter(({hasPassedOver}) => hasPassedOver)
+    .map(({lab}) => `A submission with no file of lab ${lab} was passed over, so another counts`);
 }
 
 /** A program waits until its own labs are graded, even if other labs are handed in meanwhile. */

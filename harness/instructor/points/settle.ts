@@ -20,7 +20,7 @@ import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
 import type {LabAccount} from './lab-account';
-import {countLateDays} from './late-days';
+import {countLateDays, withoutWrongUploads} from './late-days';
 import type {HandedIn, LateDays} from './late-days';
 import {listAttempts} from './list-attempts';
 import {joinRepeatedHandIns} from './repeated-hand-ins';
@@ -55,7 +55,7 @@ interface Settlement {
   readonly settled: Settled;
   readonly charged: ChargedChoice;
   readonly excusedDays: number;
-  /** The hand-ins of each lab that is not excused, before and after repetitions are joined. */
+  /** The hand-ins of each lab that is not excused, and those among which one is chosen. */
   readonly timed: readonly (readonly HandedIn[])[];
   readonly candidates: readonly (readonly HandedIn[])[];
 }
@@ -105,7 +105,7 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
   const timed = labs
     .filter(([first]) => first !== undefined && !excused.includes(first.found.lab))
     .map(handIns => withTimes(handIns, unsettled, {policy, own}));
-  const graded = timed.map(handIns => joinRepeatedHandIns(handIns, ownPolicy));
+  const graded = timed.map(handIns => joinRepeatedHandIns(withoutWrongUploads(handIns), ownPolicy));
   const extras = {
     ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };

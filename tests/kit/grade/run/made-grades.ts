@@ -17,6 +17,7 @@ import type {
 } from '../../../../harness/instructor/journal/journal';
 import {digestOfBytes, keyOf} from '../../../../harness/instructor/grader/known';
 import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
+import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 export function madeScenario(change: Partial<ScenarioGrade> = {}): ScenarioGrade {
@@ -128,6 +129,12 @@ export interface MadeHandIn {
   readonly found?: Partial<SubmissionFound>;
 }
 
+/** A submission without a file of its labs would be passed over. */
+function filesFor([first]: readonly LabFound[]): readonly string[] {
+  const own = allLabs().find(({number}) => number === first?.lab)?.files[0]?.file;
+  return [...new Set(['log.ts', own ?? 'log.ts'])];
+}
+
 /** A submission that was graded in some labs; its bytes are told by the files of all labs. */
 export function foundLine(
   submission: string, labs: readonly LabFound[], made: MadeHandIn = {},
@@ -137,7 +144,7 @@ export function foundLine(
   const by = {kitDigest, runDigest: runDigestOf(DEFAULT_POLICY)};
   const whole = {
     kit: '0.1.0', sandbox: {tier: 1 as const, name: 'whole', isSecure: true}, digest,
-    files: ['log.ts'], passedOver: [], typeErrors: [], slips: [], labFiles, labs, ...found,
+    files: filesFor(labs), passedOver: [], typeErrors: [], slips: [], labFiles, labs, ...found,
   };
   return {
     kind: 'found', ...at === undefined ? {} : {at}, submission, stated, ...by,
