@@ -10,6 +10,7 @@ import path from 'node:path';
 import {isFolder} from '../../system/held-files.js';
 import {listTestUploads, strayIn, submissionsIn} from '../grader/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
+import type {Records} from '../grader/intake/platforms/platform';
 import {isNearCode} from '../../submission/intake/near-names';
 import type {Submission} from '../grader/intake/submission';
 import {LAB_FILES} from '../../submission/intake/taken';
@@ -37,6 +38,7 @@ export const ONE_IN_A_FOLDER = 'put it into a folder, and name that folder';
  */
 export function submissionsNamed(
   named: string | undefined, folder: string, adviceForOne?: string, pattern?: string,
+  records?: Records,
 ): readonly Submission[] {
   if (!fs.existsSync(folder)) {
     throw new WrongUse(
@@ -47,12 +49,12 @@ export function submissionsNamed(
       'download of a class, unzip it; if it is one submission, ' +
       (adviceForOne ?? 'flotilla grade-one takes it'));
   }
-  const all = submissionsIn(folder, pattern);
+  const all = submissionsIn(folder, pattern, records);
   if (pattern !== undefined && !all.some(isByPattern)) {
     throw new WrongUse(`no name in "${named}" fits the pattern "${pattern}": there are ` +
       nameList(fs.readdirSync(folder)));
   }
-  const code = strayIn(folder, pattern).filter(isNearCode);
+  const code = strayIn(folder, pattern, records).filter(isNearCode);
   const others = all.filter(({path: place, uploads}) =>
     uploads !== undefined || !LAB_FOLDERS.has(path.basename(place)));
   const labFiles = code.filter(file => LAB_FILES.has(file));
@@ -86,9 +88,9 @@ export function fittingPattern(folder: string, pattern: string | undefined): str
 
 /** Files and folders that are nobody's, or that a platform may have named otherwise. */
 export function notesOnFolder(
-  folder: string, submissions: readonly Submission[], pattern?: string,
+  folder: string, submissions: readonly Submission[], pattern?: string, records?: Records,
 ): readonly string[] {
-  const stray = strayIn(folder, pattern)
+  const stray = strayIn(folder, pattern, records)
     .filter(file => !submissions.some(({path: place}) => place === path.join(folder, file)));
   const code = stray.filter(isNearCode);
   const unread = submissions.filter(({platformName}) => platformName === undefined)

@@ -250,7 +250,7 @@ export function notesOnSuggestions(
 function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
   const newest = new Map(people.parts.map(part =>
-    [`${part.handIn.assignment} ${part.handIn.submission}`, part]));
+    [`${part.handIn.assignment} ${identifySubmission(part.handIn)}`, part]));
   const standing = [...newest.values()].filter(({handIn}) =>
     handIn.assignment.some(lab => !people.isWithdrawn(handIn, lab)));
   const {byName, carriedOver} = findSuggestions(grades, standing);
@@ -267,6 +267,11 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
     ...list(BY_NAME, 'by name alone', matches),
     ...list(CARRIED_OVER, 'by another lab', carriedOver.map(handIn => describe(handIn))),
   ];
+}
+
+/** A submission on Brightspace is renamed once the student's number is known. */
+function identifySubmission({submission, stated}: HandIn): string {
+  return stated.platformName?.numbers?.join() ?? submission;
 }
 
 function withRemedy(match: string, {people}: ClassGrades): string {

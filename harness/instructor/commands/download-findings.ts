@@ -260,6 +260,8 @@ export function listGiven(
 /** Returns the checksums of a lab's earlier submissions whose students a download lacks. */
 export function listLacking(grades: ClassGrades, listing: Listing, lab: number): readonly string[] {
   const {people} = grades;
+  // One submission says nothing about the others, even if only one other was graded.
+  if (listing.submissions.length < 2) return [];
   const present = new Set(listGiven(grades, listing, lab).flatMap(given => people.ownersOf(given)));
   const isEarlier = ({assignment, at = ''}: HandIn): boolean =>
     assignment.includes(lab) && at <= (listing.listedAt ?? at);

@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {studentsOf} from '../points/grade';
 import {defaultJobs, JOBS_MAX} from '../grader/default-jobs';
-import {isCalled} from '../grader/intake/class-folder';
+import {isCalled, readWithRecords} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
 import {
   isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder,
@@ -28,6 +28,7 @@ import {hasReplacedWorksheet, REPLACED_WORKSHEET} from '../journal/worksheets';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
+import {gatherRecords} from '../people/recorded-names';
 import {withoutStaff} from '../people/staff-uploads';
 import {makeTeamWorkTest} from '../people/team-uploads';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
@@ -118,10 +119,10 @@ export function setUp(
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const {classList = [], staff = []} = course ?? {};
   const sources = {folder, roster: options.roster, policy: asked, classList};
-  const {all, notes: ofFolder} = listFolder(named, sources, {course, pattern: fileNames});
+  const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
+  const {all, notes: ofFolder} = listFolder(named, sources, {course, fileNames, labs, options});
   const only = onlyThose(all.submissions, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
-  const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
   const workers = workersAsked(options);
   const reporting = setUpReporting(options);
   const inGradebooks = studentsListedIn(reporting.files, all.submissions);
@@ -218,15 +219,25 @@ function withTimes(known: readonly Submission[], {reporting, policy, course}: {
   return {submissions, notes: []};
 }
 
+interface Reading {
+  readonly course: CourseSource | undefined;
+  readonly fileNames: string | undefined;
+  readonly labs: readonly Lab[];
+  readonly options: GradeOptions;
+}
+
 function listFolder(
-  named: string | undefined, sources: Sources,
-  {course, pattern}: {course: CourseSource | undefined; pattern: string | undefined},
+  named: string | undefined, sources: Sources, {course, fileNames: pattern, labs, options}: Reading,
 ): {readonly all: WhoIsWho; readonly notes: readonly string[]} {
-  if (course?.alone !== undefined) return {all: whoIsWho([course.alone], sources), notes: []};
+  const records = gatherRecords(options.out, course?.classList ?? [], labs);
+  if (course?.alone !== undefined) {
+    return {all: whoIsWho([readWithRecords(course.alone, pattern, records)], sources), notes: []};
+  }
   const {folder} = sources;
-  const found = submissionsNamed(course?.shown ?? named, folder, undefined, pattern);
+  const found = submissionsNamed(course?.shown ?? named, folder, undefined, pattern, records);
   const submissions = withLooseFiles(found, sources, course);
-  return {all: whoIsWho(submissions, sources), notes: notesOnFolder(folder, submissions, pattern)};
+  const notes = notesOnFolder(folder, submissions, pattern, records);
+  return {all: whoIsWho(submissions, sources), notes};
 }
 
 export function workersAsked(

@@ -4,6 +4,7 @@
  * Read next: register.ts.
  */
 import type {Student} from '../points/grade';
+import {HIDDEN_NAME} from '../grader/intake/platforms/moodle';
 import type {PlatformName} from '../grader/intake/submission';
 import {plainKey} from '../reports/formats/name-keys';
 
@@ -65,7 +66,7 @@ export function studentBy({platform, name, number}: PlatformName): Student {
 export function platformNameIn(submission: string): PlatformName | undefined {
   const [, name, number] = /^(.+?)(?:_(\d+))?_assignsubmission_/.exec(submission) ?? [];
   return name === undefined ? undefined : {
-    platform: 'moodle', ...name === 'Participant' ? {} : {name},
+    platform: 'moodle', ...name === HIDDEN_NAME ? {} : {name},
     ...number === undefined ? {} : {number, isForAssignment: true},
   };
 }

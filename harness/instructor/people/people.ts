@@ -78,6 +78,8 @@ export class People {
   private readonly withdrawn: {person: Person; handIn: HandIn; lab: number; act: ActLine}[] = [];
   private readonly ownersByChecksum = computedOnce(() =>
     groupedBy([...this.owners], ([{digest}]) => checksumOf(digest)));
+  private readonly misreadParts = computedOnce(() =>
+    this.parts.filter(({sighting}) => sighting.wasMisread));
 
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
@@ -122,16 +124,20 @@ export class People {
     return [...new Set(labs.flatMap(lab => this.teams.findOwners(source, lab)))];
   }
 
-  /** Finds the students whom an act names. */
-  find({student, submission, checksum}: StudentReference): readonly Person[] {
-    if (student !== undefined && certainKeysOf(student).length > 0) {
-      return this.register.peopleBehind({submission, students: [student], isAbsent: true});
-    }
-    const named = [...this.seen.values()].filter(({names}) => names.has(submission))
-      .map(({person}) => person);
-    if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
-    return named.length < 2 || student?.name === undefined
-      ? named : named.filter(person => person.student?.name === student.name);
+  /**
+   * Finds the students whom an act names. If two students had been taken for one, a mark goes to
+   * the one whose submission it was given on.
+   *
+   * @param marked is the checksum of that submission.
+   */
+  find(who: StudentReference, marked = who.checksum): readonly Person[] {
+    const named = this.findNamed(who);
+    if (marked === undefined) return named;
+    const misread = this.misreadParts();
+    if (!misread.some(({owners}) => owners.some(person => named.includes(person)))) return named;
+    if (!misread.some(({handIn}) => checksumOf(handIn.digest) === marked)) return named;
+    const owners = this.findRevealed(marked);
+    return owners.length === 0 || owners.some(person => named.includes(person)) ? named : owners;
   }
 
   /** Everybody who was ever seen, with the names of their submissions, the newest first. */
@@ -170,6 +176,17 @@ export class People {
 
   private listWithdrawn({people}: Row, lab: number): typeof this.withdrawn {
     return this.withdrawn.filter(entry => entry.lab === lab && people.includes(entry.person));
+  }
+
+  private findNamed({student, submission, checksum}: StudentReference): readonly Person[] {
+    if (student !== undefined && certainKeysOf(student).length > 0) {
+      return this.register.peopleBehind({submission, students: [student], isAbsent: true});
+    }
+    const named = [...this.seen.values()].filter(({names}) => names.has(submission))
+      .map(({person}) => person);
+    if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
+    return named.length < 2 || student?.name === undefined
+      ? named : named.filter(person => person.student?.name === student.name);
   }
 
   /** Finds nobody if students of different submissions have handed in these files. */

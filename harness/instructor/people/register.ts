@@ -23,6 +23,8 @@ export class Person {
   readonly namedIn = new Set<SightingList>();
   /** Runs in which there were files of the person. */
   readonly handedIn = new Set<SightingList>();
+  /** Each has a lab, and Moodle's number of the person in it: '3 501'. */
+  readonly participantKeys = new Set<string>();
   /** Others who may be the same person, as far as names tell. */
   readonly maybeAlso = new Set<Person>();
 
@@ -39,6 +41,7 @@ export class Person {
     for (const key of other.keys) this.keys.add(key);
     for (const name of other.matchedByName) this.matchedByName.add(name);
     for (const name of other.fullNames) this.fullNames.add(name);
+    for (const key of other.participantKeys) this.participantKeys.add(key);
     for (const list of other.namedIn) this.namedIn.add(list);
     for (const list of other.handedIn) this.handedIn.add(list);
   }
@@ -111,6 +114,7 @@ export class Register {
       for (const name of names) if (fullNameKey(name) !== '') person.fullNames.add(name);
       if (certain.length > 0) person.namedIn.add(list);
       if (!sighting.isAbsent) person.handedIn.add(list);
+      for (const key of sighting.participantKeys ?? []) person.participantKeys.add(key);
     }
   }
 
@@ -160,7 +164,7 @@ export class Register {
       const people = [...new Set([...named].map(one => this.today(one)))];
       for (const group of groupsOf(people)) {
         const [first, ...others] = group as [Person, ...Person[]];
-        const isOne = group.every(one =>
+        const isOne = !mayBeNamesakes(group) && group.every(one =>
           group.every(other => one === other || maybeSame(one, other)));
         if (isOne) noteMatchesByName(group);
         if (isOne) for (const other of others) this.join(first, other);
@@ -215,8 +219,21 @@ export function sharedAddressKeys(students: readonly Student[]): readonly string
   });
 }
 
+function isListed({student}: Person): boolean {
+  return (student?.id ?? student?.email) !== undefined;
+}
+
+/**
+ * Two numbers on Moodle in one lab are two students, or one student in two assignments. Only a list
+ * that has the name once can tell.
+ */
+function mayBeNamesakes(group: readonly Person[]): boolean {
+  if (group.length < 2 || group.some(isListed)) return false;
+  const keys = new Set(group.flatMap(({participantKeys}) => [...participantKeys]));
+  return new Set([...keys].map(key => key.split(' ')[0])).size < keys.size;
+}
+
 function noteMatchesByName(group: readonly Person[]): void {
-  const isListed = ({student}: Person): boolean => (student?.id ?? student?.email) !== undefined;
   const listed = group.find(isListed);
   for (const key of group.filter(one => !isListed(one)).flatMap(({keys}) => [...keys])) {
     if (key.startsWith('submission ')) listed?.matchedByName.add(key.slice('submission '.length));

@@ -7,6 +7,7 @@
  * and the run says so. In a course that never holds for a group.
  * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
  */
+import {definedFields} from '../../host/json';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
@@ -25,6 +26,7 @@ import {
 import type {Member, PeopleLine, RunLine, Stated} from '../journal/journal';
 import {listCopies} from './lists/member-lines';
 import {OldClaims, oldMention} from './old-claims';
+import {SettledNames} from './settled-names';
 import type {StudentIndex} from './student-index';
 import {classListsIn, inTime} from '../journal/telling-runs';
 
@@ -38,6 +40,10 @@ export interface Sighting {
   readonly name?: string;
   /** The student's account on a platform. */
   readonly account?: string;
+  /** Each has a lab, and Moodle's number of the student in it: '3 501'. */
+  readonly participantKeys?: readonly string[];
+  /** True if the names of other downloads have corrected its platform's name or number. */
+  readonly wasMisread?: true;
   /** Whether nothing was handed in under this name. */
   readonly isAbsent: boolean;
   /** True if only a similar name suggests these students. */
@@ -99,10 +105,12 @@ export class Sightings {
   /** The students who have a copy of a team's upload on Canvas, by names like 'leekim_4102'. */
   private readonly studentByCopy: ReadonlyMap<string, Student | undefined>;
   private readonly oldClaims: OldClaims;
+  private readonly names: SettledNames;
   private readonly classLists: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
   constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
+    this.names = new SettledNames({runs, all});
     const classLists = classListsIn(runs);
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
     this.courseBeganAt = classLists[0]?.at;
@@ -144,7 +152,7 @@ export class Sightings {
       return {submission: member.name, students, isAbsent: true};
     }
     const mention = memberMention(member, line);
-    return sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
+    return this.sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
   }
 
   private partsOf(handIn: HandIn): readonly OwnedPart[] {
@@ -153,16 +161,35 @@ export class Sightings {
     const byStudents = new Map(owners.map(one => [JSON.stringify(one.students), one]));
     if (byStudents.size < 2) {
       const only = owners[0] ?? this.ownersOf(mention, undefined);
-      return [{handIn, sighting: sightingFrom(mention, only)}];
+      return [{handIn, sighting: this.sightingFrom(mention, only)}];
     }
     return [...byStudents].map(([key, owner]) => {
       const own = owners.filter(one => JSON.stringify(one.students) === key).map(({lab}) => lab);
-      return {handIn: cutToLabs(handIn, own), sighting: sightingFrom(mention, owner)};
+      return {handIn: cutToLabs(handIn, own), sighting: this.sightingFrom(mention, owner)};
     });
   }
 
+  private sightingFrom(
+    {submission, platformName: stated, isAbsent, labs = []}: Mention,
+    {students, isSuggested = false, isCarriedOver = false}: Owners,
+  ): Sighting {
+    const sighting = {submission, students, isAbsent, isSuggested, isCarriedOver};
+    if (stated === undefined) return sighting;
+    const platformName = this.names.settle(stated, submission);
+    const {name, number, isForAssignment} = platformName;
+    return {
+      ...sighting, byPlatform: studentBy(platformName),
+      ...definedFields({name, account: accountKey(platformName)}),
+      ...isForAssignment && !isAbsent && {participantKeys: labs.map(lab => `${lab} ${number}`)},
+      ...platformName !== stated && {wasMisread: true},
+    };
+  }
+
   private ownersOf(mention: Mention, lab: number | undefined): Owners {
-    const claims = this.claimsByName.get(mention.submission) ?? [];
+    const claims = (this.claimsByName.get(mention.submission) ?? [])
+      .filter(claim => !areOfNamesakes(claim, mention));
+    // Brightspace's name is matched in the register, whether it has the student's number or not.
+    const classLists = mention.platformName?.numbers === undefined ? this.classLists : [];
     const covers = ({labs}: Mention): boolean =>
       (labs === undefined ? mention.isOld === true : lab === undefined || labs.includes(lab));
     const overruling = claims.findLast(claim => claim.at >= mention.at &&
@@ -170,7 +197,7 @@ export class Sightings {
     const own = mention.isOld ? this.oldClaims.ownersOf(mention)
       : mention.students.length > 0 ? mention : undefined;
     const owners = overruling ?? own ?? claims.findLast(covers) ??
-      findInClassLists(this.classLists, mention.submission);
+      findInClassLists(classLists, mention.submission);
     if (owners !== undefined) return owners;
     if (claims.length > 0) return this.carriedOver(mention, claims);
     const [, who, number] = COPY_AS_NAME.exec(mention.submission) ?? [];
@@ -181,8 +208,8 @@ export class Sightings {
     if (stem !== mention.submission && this.stemKeys.has(`${lab} ${stem}`)) {
       return this.ownersOf({...mention, submission: stem}, lab);
     }
-    return findBySimilarId(this.classLists, mention.submission, this.submissionKeys) ??
-      findByWholeName(this.classLists, mention.submission) ?? {students: []};
+    return findBySimilarId(classLists, mention.submission, this.submissionKeys) ??
+      findByWholeName(classLists, mention.submission) ?? {students: []};
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */
@@ -206,6 +233,12 @@ function listStemKeys({members, labs}: RunLine): readonly string[] {
   return members
     .filter((member: RunMember) => member.isMatchedByStem === true)
     .flatMap(({name}) => labs.map(lab => `${lab} ${stemOf(name)}`));
+}
+
+/** Two students on Brightspace have the same submission's name while it lacks their numbers. */
+function areOfNamesakes(claim: Mention, mention: Mention): boolean {
+  const [some, others] = [claim, mention].map(({platformName}) => platformName?.numbers);
+  return some !== undefined && others?.every(number => !some.includes(number)) === true;
 }
 
 /** A claim is about all attempts in its download, including those that its run did not grade. */
@@ -254,20 +287,6 @@ function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
 function compareClaims(one: Mention, other: Mention): number {
   return Number(one.at > other.at) - Number(one.at < other.at) ||
     Number(one.isCorrection === true) - Number(other.isCorrection === true);
-}
-
-function sightingFrom(
-  {submission, platformName, isAbsent}: Mention,
-  {students, isSuggested = false, isCarriedOver = false}: Owners,
-): Sighting {
-  const sighting = {submission, students, isAbsent, isSuggested, isCarriedOver};
-  if (platformName === undefined) return sighting;
-  const {name} = platformName;
-  const account = accountKey(platformName);
-  return {
-    ...sighting, byPlatform: studentBy(platformName), ...name === undefined ? {} : {name},
-    ...account === undefined ? {} : {account},
-  };
 }
 
 /**

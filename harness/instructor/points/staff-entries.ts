@@ -34,6 +34,7 @@ const lastBuildByPerson = new WeakMap<Person, {
 export class StaffEntries {
   private readonly linesBySubject = new Map<Subject, Line[]>();
   private readonly entriesBySubject = new Map<Subject, readonly Entry[]>();
+  private readonly basisById = new Map<string, Change['basis']>();
   private readonly twinsById = computedOnce(() => this.joinItems());
 
   constructor(acts: readonly ActLine[], private readonly people: Pick<People, 'find'>) {
@@ -50,8 +51,8 @@ export class StaffEntries {
     return [...this.linesBySubject.keys()];
   }
 
-  findSubjects({who, mistake = RUBRIC}: Owner): readonly Subject[] {
-    return who === undefined ? [mistake] : this.people.find(who);
+  findSubjects({who, mistake = RUBRIC, basis}: Owner & Pick<Change, 'basis'>): readonly Subject[] {
+    return who === undefined ? [mistake] : this.people.find(who, basis?.checksum);
   }
 
   /** Lists the entries of all labs, including the removed ones. The oldest comes first. */
@@ -184,8 +185,15 @@ export class StaffEntries {
     return entries;
   }
 
+  /** A removal is about the same submission as the version that it removes. */
+  private noteBasis({id, basis, replaces = []}: Change): Change['basis'] {
+    this.basisById.set(id, basis);
+    return basis ?? this.basisById.get(replaces.at(-1) ?? '');
+  }
+
   private addLine(line: Line): void {
-    for (const subject of this.findSubjects(line.entry)) {
+    const basis = isFormer(line) ? line.entry.basis : this.noteBasis(line.entry);
+    for (const subject of this.findSubjects({...line.entry, ...basis && {basis}})) {
       const lines = this.linesBySubject.get(subject) ?? [];
       lines.push(line);
       this.linesBySubject.set(subject, lines);

@@ -11,17 +11,21 @@ import path from 'node:path';
 import {downloadsIn, namesOf} from './downloads';
 import {isArchive, isForeignArchive, stemOf} from './open-file-tree';
 import {labelsIn} from './platforms/labels';
+import {NO_RECORDS} from './platforms/platform';
+import type {Records} from './platforms/platform';
 import {isPushed} from './submission';
 import {isOfTestStudent} from './platforms/canvas';
 import type {Submission} from './submission';
 
 /** By name. Where two would share one, archives keep their ending. */
-export function submissionsIn(folder: string, pattern?: string): readonly Submission[] {
-  const {downloads, others} = sorted(folder, pattern);
+export function submissionsIn(
+  folder: string, pattern?: string, records = NO_RECORDS,
+): readonly Submission[] {
+  const {downloads, others} = sorted(folder, pattern, records);
   const stems = others.filter(isSubmission).map(entry => ({
     entry, stem: (entry.isDirectory() ? entry.name : stemOf(entry.name)).normalize('NFC'),
   }));
-  const labels = labelsIn(folder, stems.map(({entry}) => entry.name));
+  const labels = labelsIn(folder, stems.map(({entry}) => entry.name), records);
   const ofClass = downloads.filter(download => !isTestUpload(download));
   return [...ofClass, ...stems.map(({entry, stem}) => {
     // An archive that cannot be read does not take the name from one that can.
@@ -45,8 +49,8 @@ function isTestUpload({platformName}: Submission): boolean {
 }
 
 /** What else lies in the folder: notes, a roster, pipes. */
-export function strayIn(folder: string, pattern?: string): readonly string[] {
-  return sorted(folder, pattern).others.filter(entry => !isSubmission(entry))
+export function strayIn(folder: string, pattern?: string, records?: Records): readonly string[] {
+  return sorted(folder, pattern, records).others.filter(entry => !isSubmission(entry))
     .map(({name}) => name).sort();
 }
 
@@ -63,12 +67,26 @@ export function submissionAt(place: string): Submission {
   return isPushed(only) ? only : {...alone, uploads: only.uploads};
 }
 
+/** Names one entry of a folder as a download of the whole class would. */
+export function readWithRecords(
+  alone: Submission, pattern: string | undefined, records: Records,
+): Submission {
+  const [folder, own] = [path.dirname(alone.path), path.basename(alone.path)];
+  const entries = fs.readdirSync(folder, {withFileTypes: true}).filter(({name}) => name === own);
+  const [download] = downloadsIn(folder, entries, pattern, records);
+  const platformName = labelsIn(folder, [own], records).get(own);
+  return download ?? {...alone, ...platformName && {platformName}};
+}
+
 /** What an instructor may call it: by its own name, or by that of a file of its. */
 export function callNames(
-  {name, path: place, uploads = [], attempts = []}: Submission,
+  {name, path: place, uploads = [], attempts = [], platformName}: Submission,
 ): readonly string[] {
+  const {numbers = [], number} = platformName ?? {};
+  // A roster has the name from the whole class's download, where the student's number is known.
+  const numbered = number === undefined ? numbers.map(own => `${platformName!.name}_${own}`) : [];
   return [
-    name, path.basename(place),
+    name, path.basename(place), ...numbered,
     ...[uploads, ...attempts.map(one => one.uploads)].flat().flatMap(namesOf),
   ].map(one => one.normalize('NFC'));
 }
@@ -82,10 +100,10 @@ interface Sorted {
   readonly others: readonly fs.Dirent[];
 }
 
-function sorted(folder: string, pattern?: string): Sorted {
+function sorted(folder: string, pattern?: string, records?: Records): Sorted {
   const entries = fs.readdirSync(folder, {withFileTypes: true})
     .filter(({name}) => !name.startsWith('.'));
-  const downloads = downloadsIn(folder, entries, pattern);
+  const downloads = downloadsIn(folder, entries, pattern, records);
   const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = [], copies = []}) =>
     [uploads, ignored, ...[...attempts, ...copies].map(one => one.uploads ?? [])]
       .flat().map(upload => upload.path)));

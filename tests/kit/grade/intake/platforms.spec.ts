@@ -20,6 +20,8 @@ interface Download {
 }
 
 const canvas = (name: string, number: string): PlatformName => ({platform: 'canvas', name, number});
+const brightspace = (name: string, number: string, numbers: [string, string]): PlatformName =>
+  ({platform: 'brightspace', name, number, numbers});
 const ADA = canvas('lovelaceada', '41234');
 
 const DOWNLOADS: readonly Download[] = [
@@ -92,8 +94,8 @@ const DOWNLOADS: readonly Download[] = [
       '104840-170649 - Ada Lovelace - Oct 24, 2026 1211 AM/',
       '104841-170649 - Mary-Ann Smith - Oct 3, 2026 901 AM/', 'index.html'],
     submissions: {
-      'Ada Lovelace_104840': {platform: 'brightspace', name: 'Ada Lovelace', number: '104840'},
-      'Mary-Ann Smith_104841': {platform: 'brightspace', name: 'Mary-Ann Smith', number: '104841'},
+      'Ada Lovelace_104840': brightspace('Ada Lovelace', '104840', ['104840', '170649']),
+      'Mary-Ann Smith_104841': brightspace('Mary-Ann Smith', '104841', ['104841', '170649']),
     },
     stray: ['index.html'],
   },
@@ -102,9 +104,36 @@ const DOWNLOADS: readonly Download[] = [
     names: ['170649-1 - Ada Lovelace - 23 October, 2026 2011 - log.ts',
       '170649-2 - Ben Boole - 23 octobre 2026 20:11 - log.ts'],
     submissions: {
-      'Ada Lovelace_1': {platform: 'brightspace', name: 'Ada Lovelace', number: '1'},
-      'Ben Boole_2': {platform: 'brightspace', name: 'Ben Boole', number: '2'},
+      'Ada Lovelace_1': brightspace('Ada Lovelace', '1', ['170649', '1']),
+      'Ben Boole_2': brightspace('Ben Boole', '2', ['170649', '2']),
     },
+  },
+  {
+    what: 'Brightspace with one student, whose number may be either',
+    names: ['170649-1 - Ada Lovelace - Oct 23, 2026 811 PM/'],
+    submissions: {
+      'Ada Lovelace': {platform: 'brightspace', name: 'Ada Lovelace', numbers: ['170649', '1']},
+    },
+  },
+  {
+    what: 'Brightspace with only two namesakes',
+    names: ['1-770 - Kim Lee - Oct 23, 2026 811 PM/', '2-770 - Kim Lee - Oct 23, 2026 811 PM/'],
+    submissions: {
+      'Kim Lee_1': {platform: 'brightspace', name: 'Kim Lee', numbers: ['1', '770']},
+      'Kim Lee_2': {platform: 'brightspace', name: 'Kim Lee', numbers: ['2', '770']},
+    },
+  },
+  {
+    what: 'Moodle with one participant', names: ['Participant_504_assignsubmission_file/'],
+    submissions: {
+      Participant_504_assignsubmission_file:
+        {platform: 'moodle', number: '504', isForAssignment: true},
+    },
+  },
+  {
+    what: 'Blackboard with one account that has a "_"',
+    names: ['Lab_1_ada_l_attempt_2026-10-21-09-05-33_log.ts'],
+    submissions: {ada_l: {platform: 'blackboard', name: 'ada_l'}},
   },
   {
     what: 'Gradescope', names: ['submission_71/', 'submission_72/', 'submission_metadata.yml'],

@@ -9,8 +9,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {withoutPercents} from '../../../../submission/intake/near-names';
-import {sharedStart} from './platform';
-import type {Platform} from './platform';
+import {CLASS_MIN, listRecorded, listStarts, sharedStart, shortestTitle} from './platform';
+import type {Platform, Records} from './platform';
 import {readableName} from '../../../../submission/intake/readable-name';
 
 interface BlackboardEntry {
@@ -31,7 +31,7 @@ const BYTES_READ = 1_024;
 export const BLACKBOARD_DOWNLOAD: Platform = {
   title: 'Blackboard', example: 'Lab 1_ada_attempt_2026-11-03-12-00-00_log.ts',
   alike: /_attempt_/i, isDistinct: true,
-  read(entries, folder) {
+  read(entries, folder, records) {
     const found = entries.filter(entry => entry.isFile() || entry.isDirectory())
       .flatMap(blackboardEntry);
     const heads = [...new Set(found.map(({head}) => head))];
@@ -40,9 +40,10 @@ export const BLACKBOARD_DOWNLOAD: Platform = {
     const [known] = told;
     const title = known === undefined ? sharedStart(heads, '_')
       : known[0].slice(0, known[0].length - known[1].account.length);
+    const isSettled = known !== undefined || heads.length >= CLASS_MIN;
     return found.map(({head, ...rest}) => {
       const account = told.get(head)?.account ??
-        (head.startsWith(title) ? head.slice(title.length) : afterLast(head));
+        (isSettled && head.startsWith(title) ? head.slice(title.length) : accountIn(head, records));
       return {
         ...rest, owner: account, submission: account,
         platformName: {platform: 'blackboard' as const, name: told.get(head)?.name ?? account},
@@ -69,8 +70,14 @@ function studentIn(
     ? [] : [[head, {name: name.normalize('NFC'), account}]];
 }
 
-function afterLast(head: string): string {
-  return head.slice(head.lastIndexOf('_') + 1);
+/** The longest ending is the default, because a shorter one may be another student's too. */
+function accountIn(head: string, records: Records): string {
+  const longest = head.slice(shortestTitle(head, '_').length);
+  if (!longest.includes('_')) return longest;
+  const recorded = new Set(listRecorded(records, 'blackboard').map(({submission}) => submission));
+  const endings = [longest, ...listStarts(longest, '_').map(start => longest.slice(start.length))];
+  return endings.find(word => records.hasAccount(word)) ??
+    endings.find(word => recorded.has(word)) ?? longest;
 }
 
 /** '' for a file that cannot be read: then its name has to do. */

@@ -2,13 +2,13 @@
  * Brightspace: '104840-170649 - Ada Lovelace - Oct 23, 2026 811 PM', a folder for every hand-in.
  *
  * Some versions write files instead of folders, with ' - log.ts' at the end.
- * Promises: one of the two numbers is the student's, and the names of the class decide which: a
- * number that several names share is the assignment's.
- * Read next: platform.ts.
+ * Promises: a submission's name lacks the student's number if nothing tells which one that is.
+ * Read next: platform.ts; brightspace-numbers.ts.
  */
 import type fs from 'node:fs';
+import {definedFields} from '../../../../host/json';
 import {computedOnce} from '../../../../system/computed-once';
-import {groupedBy} from '../../../../system/grouped-by';
+import {findStudentPlace} from './brightspace-numbers';
 import type {Platform} from './platform';
 import {readableName} from '../../../../submission/intake/readable-name';
 
@@ -29,20 +29,20 @@ const LANGUAGES = ['en', 'fr', 'es', 'pt', 'nl', 'de', 'sv', 'da'];
 export const BRIGHTSPACE: Platform = {
   title: 'Brightspace', example: '104840-170649 - Ada Lovelace - Oct 23, 2026 811 PM',
   alike: /^\d+-\d+ - /, isDistinct: true,
-  read(entries) {
+  read(entries, _folder, records) {
     const alike = entries.filter(entry =>
       NUMBERS.test(entry.name) && (entry.isFile() || entry.isDirectory()));
     const months = alike.length === 0 ? new Map<string, number>() : monthsByWord();
     const found = alike.flatMap(entry => brightspaceEntry(entry, months));
-    const place = placeOfStudent(found);
+    if (found.length === 0) return [];
+    const {place, isSure} = findStudentPlace(found, () => records.listNames());
     return found.map(({entry, numbers, who, attemptAt, file}) => {
       const number = place === undefined ? undefined : numbers[place];
       const submission = number === undefined ? who : `${who}_${number}`;
+      const sure = isSure ? definedFields({number}) : {};
       return {
-        entry, file, attemptAt, submission, owner: number ?? who,
-        platformName: {
-          platform: 'brightspace' as const, name: who, ...number === undefined ? {} : {number},
-        },
+        entry, file, attemptAt, submission, owner: number ?? numbers.join('-'),
+        platformName: {platform: 'brightspace' as const, name: who, numbers, ...sure},
       };
     });
   },
@@ -62,22 +62,6 @@ function brightspaceEntry(
     entry, numbers: [first, second], who: readableName(parts[at - 1]!.trim()), attemptAt,
     file: entry.isDirectory() ? '' : file,
   }];
-}
-
-/**
- * Finds the number that mostly belongs to one name alone. A few numbers may have several names: a
- * student marries, or the members of a group hand in by turns.
- */
-function placeOfStudent(found: readonly BrightspaceEntry[]): 0 | 1 | undefined {
-  const places = ([0, 1] as const).map(place => {
-    const groups = [...groupedBy(found, ({numbers}) => numbers[place]).values()];
-    const shared = groups.filter(group => new Set(group.map(({who}) => who)).size > 1).length;
-    return {place, count: groups.length, shared};
-  });
-  // A number that changes with each hand-in has more values than the student's.
-  places.sort((a, b) => a.count - b.count);
-  return (places.find(({count, shared}) => shared * 2 < count) ??
-    places.findLast(({count}) => count > 1))?.place;
 }
 
 function clockTimeIn(

@@ -16,7 +16,8 @@ import {isNamedByLab} from '../../../../submission/intake/imported-names';
 import {UUID_MARK} from '../../../../submission/intake/near-names';
 import {holdsCode, isArchive} from '../open-file-tree';
 import {findCopies, joinOwners} from './canvas-copies';
-import type {Platform, PlatformEntry} from './platform';
+import {listRecorded} from './platform';
+import type {Platform, PlatformEntry, Records} from './platform';
 import {readableName} from '../../../../submission/intake/readable-name';
 
 interface CanvasEntry {
@@ -48,12 +49,13 @@ const TEST_STUDENT = /^(?:studenttest|teststudent)$/;
 export const CANVAS: Platform = {
   title: 'Canvas', example: 'lovelaceada_1234_5678_log.ts',
   alike: /^[^ ]+_(?:LATE_)?\d{3,}_(?:\d+_)?.+$/, isDistinct: false,
-  read(entries, folder) {
+  read(entries, folder, records) {
     const all = withNumberedGroups(entries.filter(entry => entry.isFile() || entry.isDirectory())
-      .flatMap(canvasEntry));
+      .flatMap(canvasEntry), records);
     const sure = all.filter(isSurelyNamed);
     const found = new Set(sure.map(({user}) => user)).size > 1 ? all
-      : all.filter(one => isSurelyNamed(one) || GARBLED.test(one.who));
+      : all.filter(one =>
+        isSurelyNamed(one) || GARBLED.test(one.who) || isKnown(one.user, records));
     const files = found.filter(({entry}) => entry.isFile());
     const copies = findCopies(found, folder);
     const teams = joinOwners(copies.map(same => same.map(ownerOf)));
@@ -89,9 +91,12 @@ function canvasEntry(entry: fs.Dirent): readonly CanvasEntry[] {
 
 /**
  * Canvas keeps the '_' of a group's name, so 'team_1_4101_9031_log.ts' has three numbers. The first
- * belongs to the name if it is short, or if it alone tells two groups apart.
+ * belongs to the name if it is short, if it alone tells two groups apart, or if only the second is
+ * a known student's.
  */
-function withNumberedGroups(found: readonly CanvasEntry[]): readonly CanvasEntry[] {
+function withNumberedGroups(
+  found: readonly CanvasEntry[], records: Records,
+): readonly CanvasEntry[] {
   const namesakes = groupedBy(found, ({who}) => who);
   return found.map(one => {
     const {who, user = '', upload = '', isLate} = one;
@@ -100,9 +105,15 @@ function withNumberedGroups(found: readonly CanvasEntry[]): readonly CanvasEntry
     const same = namesakes.get(who)!;
     const isNumbered = new Set(same.map(ownerOf)).size > 1 && user.length < upload.length &&
       same.every(other => /^\d{3,}_/.test(other.file));
-    return user.length <= 2 || isNumbered
+    return user.length <= 2 || isNumbered || isKnown(upload, records) && !isKnown(user, records)
       ? {...one, who: `${who}_${user}`, user: upload, upload: third, file} : one;
   });
+}
+
+function isKnown(user: string | undefined, records: Records): boolean {
+  if (user === undefined) return false;
+  return records.hasCanvasNumber(user) ||
+    listRecorded(records, 'canvas').some(({platformName}) => platformName.number === user);
 }
 
 function isSurelyNamed({who, user}: CanvasEntry): boolean {

@@ -6,12 +6,16 @@
  * Read next: platform.ts.
  */
 import {groupedBy} from '../../../../system/grouped-by';
+import {CLASS_MIN} from './platform';
 import type {Platform} from './platform';
 import {readableName} from '../../../../submission/intake/readable-name';
 
 /** Older versions of Moodle end a folder's name with '_'. */
 const MOODLE = /^(.+)_assignsubmission_([a-z]+)(?:(_)|_(.+))?$/s;
 const NUMBERED = /^(.+)_(\d+)$/s;
+
+/** An English Moodle calls everybody so while it hides the names. */
+export const HIDDEN_NAME = 'Participant';
 
 export const MOODLE_DOWNLOAD: Platform = {
   title: 'Moodle', example: 'Ada Lovelace_501_assignsubmission_file',
@@ -24,19 +28,31 @@ export const MOODLE_DOWNLOAD: Platform = {
         : [{entry, who, kind, end, file: entry.isDirectory() ? '' : file ?? ''}];
     });
     const names = new Map(found.map(({who}) => [who, NUMBERED.exec(who)?.[1] ?? who]));
-    // 'Participant' stands for everybody where names are hidden.
-    const areHidden = names.size > 1 && new Set(names.values()).size === 1;
+    const hidden = findHiddenName([...names.values()]);
     return [...groupedBy(found, ({who}) => who)].flatMap(([who, own]) => {
       const {kind, end} = own.find(one => one.kind === 'file') ?? own[0]!;
       const number = NUMBERED.exec(who)?.[2];
+      const name = names.get(who)!;
+      const isHidden = name === HIDDEN_NAME || name === hidden;
       return own.map(({entry, file}) => ({
         entry, file, owner: who,
         submission: `${who}_assignsubmission_${kind}${end}`.normalize('NFC'),
         platformName: {
-          platform: 'moodle' as const, ...areHidden ? {} : {name: readableName(names.get(who)!)},
+          platform: 'moodle' as const, ...isHidden ? {} : {name: readableName(name)},
           ...number === undefined ? {} : {number, isForAssignment: true as const},
         },
       }));
     });
   },
 };
+
+/**
+ * Finds the word that stands for everybody in any language. Two students may share a whole name.
+ *
+ * @param names has one for each participant of an assignment.
+ */
+export function findHiddenName(names: readonly string[]): string | undefined {
+  const [first = ''] = names;
+  const isEnough = names.length >= (first.includes(' ') ? CLASS_MIN : 2);
+  return isEnough && names.every(name => name === first) ? first : undefined;
+}

@@ -39,6 +39,29 @@ export interface PlatformEntry {
   readonly fileNumber?: string;
 }
 
+export interface RecordedName {
+  readonly submission: string;
+  readonly platformName: PlatformName;
+}
+
+/** A course's knowledge, for a download whose own names are too few to settle whose they are. */
+export interface Records {
+  /** Lists the names in earlier downloads, by assignment. The present assignment is the first. */
+  listNames(): readonly (readonly RecordedName[])[];
+  /** True if the class list has this id or login. */
+  hasAccount(word: string): boolean;
+  hasCanvasNumber(number: string): boolean;
+  /** True if the class list has a student or a team of this whole name. */
+  hasName(name: string): boolean;
+}
+
+export const NO_RECORDS: Records = {
+  listNames: () => [], hasAccount: () => false, hasCanvasNumber: () => false, hasName: () => false,
+};
+
+/** Fewer names may begin alike by chance. */
+export const CLASS_MIN = 3;
+
 export interface Platform {
   readonly title: string;
   /** A name as the platform writes it, for messages. */
@@ -48,7 +71,24 @@ export interface Platform {
   /** Whether hardly anybody gives such names to folders of their own. */
   readonly isDistinct: boolean;
   /** @param folder the one that holds the entries. */
-  read(entries: readonly fs.Dirent[], folder: string): readonly PlatformEntry[];
+  read(entries: readonly fs.Dirent[], folder: string, records: Records): readonly PlatformEntry[];
+}
+
+export function listRecorded(
+  records: Records, platform: PlatformName['platform'],
+): readonly RecordedName[] {
+  return records.listNames().flat().filter(name => name.platformName.platform === platform);
+}
+
+/** Lists the starts of a name that end with this mark, the shortest first. */
+export function listStarts(name: string, mark: string): readonly string[] {
+  const parts = name.split(mark).slice(0, -1);
+  return parts.map((_, last) => parts.slice(0, last + 1).join(mark) + mark);
+}
+
+/** Finds the start that can be no part of an account: 'Lab 1_', 'Lab_1_', 'raft-'. */
+export function shortestTitle(name: string, mark: string): string {
+  return new RegExp(`^(?:.* )?[^${mark}]*${mark}(?:\\d{1,2}${mark})*`, 's').exec(name)?.[0] ?? '';
 }
 
 /** The beginning that all names share, up to the last of these marks in it. */

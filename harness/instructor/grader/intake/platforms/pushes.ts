@@ -6,7 +6,7 @@
  * Read next: platform.ts; ../../push-history.ts.
  */
 import path from 'node:path';
-import {sharedStart} from './platform';
+import {repositoryPrefix} from './labels';
 import type {Platform} from './platform';
 
 const PUSH = /^(.+)_pushed_(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z\.tgz$/s;
@@ -19,7 +19,7 @@ export function estimateMarkOf(archive: string): string {
 export const PUSHES: Platform = {
   title: 'github-pushes.sh', example: 'raft-ada_pushed_2026-11-03T21-04-00Z.tgz',
   alike: /_pushed_\d/, isDistinct: true,
-  read(entries) {
+  read(entries, _folder, records) {
     const pushes = entries.flatMap(entry => {
       const [, owner, day, hour, minute, second] = PUSH.exec(entry.name) ?? [];
       const attemptAt = `${day}T${hour}:${minute}:${second}Z`;
@@ -27,7 +27,7 @@ export const PUSHES: Platform = {
       return [{entry, owner, submission: owner, file: entry.name, attemptAt}];
     });
     const repositories = [...new Set(pushes.map(({owner}) => owner))];
-    const prefix = repositories.length > 1 ? sharedStart(repositories, '-') : '';
+    const prefix = repositoryPrefix(repositories, records);
     return pushes.map(push => ({
       ...push, platformName: {platform: 'clones' as const, name: push.owner.slice(prefix.length)},
     }));
