@@ -3,6 +3,7 @@
  * to the second, with repetitions, undos and a corrected test. The gradebooks must be equal.
  *
  * Few students, days and versions are drawn, so that ties and equal files are common.
+ * A second law grades each student's uploads alone, in any order, on every platform.
  * FULL_SIZE=1 draws more. Add TERM_SEED=2 for others.
  */
 import {expect} from 'chai';
@@ -15,8 +16,15 @@ import {historyIn} from '../../../harness/instructor/journal/undo';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {bySize} from '../full-size';
 import {
+  expectEqualOutcomes, follow, inOneDownload, oneAtATime, semesters,
+} from './drawn-arrivals';
+import type {Route} from './drawn-arrivals';
+import {CLASS, PLATFORMS, platformsToTest} from './platform-downloads';
+import {randomRuns} from './random-runs';
+import {
   emailOf, handedInOn, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse,
 } from './trial-course';
+import {keepCommandsInProcess} from './trial-routes';
 
 const TRIALS = bySize({usual: 6, full: 200});
 const SEED = Number(process.env['TERM_SEED'] ?? 60);
@@ -108,4 +116,18 @@ describe('any order of the same gradings', () => {
       seed: SEED, numRuns: TRIALS, unbiased: true, includeErrorInReport: true, endOnFailure: true,
     });
   });
+
+  for (const platform of platformsToTest('Blackboard', 'clones')) {
+    it(`gives the people, totals and items of one download on ${platform.title}`, async () => {
+      tickOnEachLook();
+      keepCommandsInProcess();
+      const orders = fc.shuffledSubarray([...CLASS.keys()], {minLength: CLASS.length});
+      await fc.assert(fc.asyncProperty(semesters, orders, async (semester, order) => {
+        const shuffled: Route = (round, earlier) =>
+          oneAtATime(order.flatMap(student => round.filter(({who}) => who === student)), earlier);
+        const expected = await follow(platform, semester, inOneDownload);
+        expectEqualOutcomes(await follow(platform, semester, shuffled), expected, order.join());
+      }), {...randomRuns({usual: 1, full: 4}), seed: SEED + PLATFORMS.indexOf(platform)});
+    });
+  }
 });

@@ -4,15 +4,21 @@
  * of unreadable pushes.
  *
  * A grade may differ only while the kit lists its student and names a command that corrects it.
+ * A second law cuts the same uploads into different downloads, on every platform.
  * random-runs.ts says how to draw more.
- * Read next: route-model.ts; drawn-routes.ts.
+ * Read next: route-model.ts; drawn-routes.ts; drawn-arrivals.ts.
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
 import sinon from 'sinon';
+import {
+  expectEqualOutcomes, expectModelCells, follow, inGrowingDownloads, inOneDownload, oneAtATime,
+  semesters, withKill,
+} from './drawn-arrivals';
 import {describeFacts, directSteps, routes} from './drawn-routes';
 import type {Route} from './drawn-routes';
 import {dateAt} from './drawn-semester';
+import {PLATFORMS, platformsToTest} from './platform-downloads';
 import {randomRuns, SEED} from './random-runs';
 import {listMissedPushes, modelTotal, STUDENTS} from './route-model';
 import type {Facts} from './route-model';
@@ -151,3 +157,22 @@ for (const workplace of WORKPLACES) {
       checkRoutes(workplace, 12, expectSameOutcome));
   });
 }
+
+describe('any way to cut the same uploads into downloads', () => {
+  beforeEach(() => {
+    tickOnEachLook();
+    keepCommandsInProcess();
+  });
+  afterEach(() => sinon.restore());
+
+  for (const platform of platformsToTest('Moodle with hidden names', 'Brightspace')) {
+    it(`gives the same people, totals and items on ${platform.title}`, () =>
+      fc.assert(fc.asyncProperty(semesters, async semester => {
+        const expected = await follow(platform, semester, inOneDownload);
+        for (const route of [inGrowingDownloads, oneAtATime, withKill]) {
+          expectEqualOutcomes(await follow(platform, semester, route), expected, route.name);
+        }
+        expectModelCells(expected, platform, semester);
+      }), {...randomRuns({usual: 1, full: 6}), seed: SEED + PLATFORMS.indexOf(platform)}));
+  }
+});
