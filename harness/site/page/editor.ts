@@ -5,7 +5,9 @@
  * Read next: saved-work.ts; type-service.ts.
  */
 import {acceptCompletion, closeBrackets, closeBracketsKeymap} from '@codemirror/autocomplete';
-import {defaultKeymap, history, historyKeymap, indentWithTab} from '@codemirror/commands';
+import {
+  defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory,
+} from '@codemirror/commands';
 import {typescriptLanguage} from '@codemirror/lang-javascript';
 import {bracketMatching, indentOnInput, syntaxHighlighting} from '@codemirror/language';
 import {lintKeymap} from '@codemirror/lint';
@@ -107,7 +109,11 @@ export class Editor {
     this.view.focus();
   }
 
-  /** Takes over a text that was changed elsewhere: in another tab, or by a zip. */
+  /**
+   * Shows the saved text, whatever has replaced it: a restore, a reset, a zip or another tab.
+   * The replacement is a step of its own in the undo history, because the steps before it fit only
+   * the old text.
+   */
   refresh(): void {
     if (this.name === undefined) return;
     const text = this.work.texts[this.name];
@@ -122,7 +128,7 @@ export class Editor {
     this.view.dispatch({
       changes: {from: 0, to: state.doc.length, insert},
       selection: {anchor: Math.min(state.selection.main.head, insert.length)},
-      annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
     });
   }
 
