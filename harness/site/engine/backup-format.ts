@@ -12,6 +12,8 @@ export const FOLDER = 'skeleton/';
 export const VERSIONS_FILE = 'versions.json';
 export const WAY_FILE = 'way.txt';
 export const PREDICTIONS_FILE = 'predictions.json';
+export const PROGRESS_FILE = 'progress.json';
+export const UNTOUCHED_FILE = 'untouched.txt';
 export const CHECKSUM_FILE = 'flotilla-backup-1.sha256';
 /** A browser stores far less, and a tab may not survive more. */
 export const BYTES_MAX = 256 * 1024 * 1024;

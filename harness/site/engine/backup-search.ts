@@ -11,14 +11,15 @@ import {zipEntries} from '../../submission/intake/zip-entries';
 import type {ZipEntry} from '../../submission/intake/zip-entries';
 import {decodeSavedText, isUtf8} from '../../system/saved-text';
 import {
-  BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, VERSIONS_FILE, WAY_FILE, digestEntries,
-  isOwnFile,
+  BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE, VERSIONS_FILE,
+  WAY_FILE, digestEntries, isOwnFile,
 } from './backup-format';
 import type {BackupTexts} from './messages';
 
 const NESTING_MAX = 3;
 const SOURCE_FILE = /(^|\/)[^./][^/]*\.ts$/;
 const INNER_ZIP = /\.zip$/i;
+const BESIDE_FOLDER = [VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE];
 
 type Entries = ReadonlyMap<string, Buffer>;
 
@@ -114,7 +115,7 @@ function readTexts(entries: Entries): BackupTexts {
   const files: Record<string, string> = {};
   const skipped: string[] = [];
   for (const [name, bytes] of summed) {
-    if ([VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE].includes(name)) continue;
+    if (BESIDE_FOLDER.includes(name)) continue;
     const isWork = name.startsWith(FOLDER) && (isUnchanged || SOURCE_FILE.test(name));
     if (isWork && isUtf8(bytes)) files[name.slice(FOLDER.length)] = bytes.toString();
     else skipped.push(isWork ? `${name} (not UTF-8)` : name);
@@ -124,5 +125,7 @@ function readTexts(entries: Entries): BackupTexts {
     versions: readText(VERSIONS_FILE),
     way: readText(WAY_FILE),
     predictions: readText(PREDICTIONS_FILE),
+    progress: readText(PROGRESS_FILE),
+    untouched: readText(UNTOUCHED_FILE),
   };
 }

@@ -95,6 +95,8 @@ export interface BackupTexts {
   readonly versions: string;
   readonly way: string;
   readonly predictions: string;
+  readonly progress: string;
+  readonly untouched: string;
   /** These files are no work, or no text. */
   readonly skipped: readonly string[];
   /** True if the files match the backup's checksum. */

@@ -12,6 +12,7 @@ import type {StartData, Texts} from '../site-data';
 import {button, makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';
 import {zipBackup} from './versions/backup-zip';
+import {readProgress} from './versions/stored-progress';
 
 export function downloadHandIn(work: SavedWork, site: StartData): void {
   const texts = encodeTexts(work.texts);
@@ -40,7 +41,6 @@ export function downloadHandIn(work: SavedWork, site: StartData): void {
       'or in a local copy with ',
       makeTag('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
   link.click();
-  work.noteDownload();
 }
 
 export function downloadBackup(work: SavedWork): void {
@@ -49,6 +49,8 @@ export function downloadBackup(work: SavedWork): void {
     versions: work.versions.list(),
     way: work.way.chosen,
     predictions: work.predictions.choicesById,
+    progress: readProgress(work.storage),
+    untouched: Object.keys(work.given).filter(name => work.isAsGiven(name)),
   });
   linkZip('flotilla-work.zip', zip).click();
   work.noteDownload();

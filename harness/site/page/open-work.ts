@@ -1,19 +1,28 @@
 /**
  * Opens a backup or a hand-in, as a zip or as the folder that Safari has unpacked it to.
  *
- * Read next: ../engine/backup-search.ts and ../../submission/take-zip.ts, which the worker calls.
+ * Promises: nothing changes while she is asked. Of two different texts, one becomes a version.
+ * Read next: versions/zip-plan.ts; ../engine/backup-search.ts and ../../submission/take-zip.ts,
+ * which the worker calls.
  */
 import {counted} from '../../world/text-layout';
 import {BYTES_MAX} from '../engine/backup-format';
 import {describeMissingModule} from '../engine/messages';
 import type {Additions, Answer, WorkerRequest} from '../engine/messages';
 import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
+import type {Child} from './elements';
 import {loadEngine} from './engine-pieces';
+import {loadedPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
+import {findUnit} from './steps/screens';
 import {parseBackup} from './versions/backup-zip';
-import type {Backup} from './versions/backup-zip';
+import type {Backup, Progress} from './versions/backup-zip';
+import {drawDifference} from './versions/difference-view';
 import {zipFolder} from './versions/folder-zip';
+import {addProgress} from './versions/stored-progress';
+import {planZip} from './versions/zip-plan';
+import type {ZipPlan} from './versions/zip-plan';
 import {NAMES_BY_WAY} from './way-choice';
 
 type Unpacked = Extract<Answer, {kind: 'unpacked' | 'backup'}>;
@@ -22,6 +31,12 @@ interface Source {
   readonly kind: 'zip' | 'folder';
   readonly name: string;
   readZip(): Promise<Uint8Array>;
+}
+
+interface Opened {
+  readonly kind: Source['kind'];
+  readonly contents: Backup | Extract<Unpacked, {kind: 'unpacked'}>;
+  readonly work: SavedWork;
 }
 
 export function drawOpenButtons(work: SavedWork): HTMLElement {
@@ -48,27 +63,86 @@ async function readFile(zip: File): Promise<Uint8Array> {
 }
 
 async function openWork(source: Source, work: SavedWork): Promise<void> {
+  let contents: Opened['contents'];
   try {
     const answer = await unpackZip(await source.readZip());
-    const opened = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
-    const backup = 'versions' in opened ? opened : undefined;
-    const {files, remarks = []} = opened;
-    const aboutWay = backup === undefined ? [] : takeWay(backup, work);
-    const changed = work.replaceAll(files, `Before a ${source.kind} was opened`);
-    work.versions.addMissing(backup?.versions ?? []);
-    work.predictions.addMissing(backup?.predictions ?? {});
-    const names = makeTag('span', {translate: false}, changed.join(', '));
-    const summary = changed.length === 0
-      ? paragraph('Changed: nothing.')
-      : paragraph('Changed: ', names, '. Any text of yours that it replaced is kept as a version.');
-    const aboutVersions = backup === undefined
-      ? 'It has no versions. Only the whole of flotilla-work has them.'
-      : `It has ${counted(backup.versions.length, 'version')}.`;
-    showDialog(`The ${source.kind} is open`,
-      summary, ...[aboutVersions, ...aboutWay, ...remarks].map(sentence => paragraph(sentence)));
+    contents = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
   } catch (error) {
     showDialog('Nothing was changed', paragraph(`${source.name}: ${(error as Error).message}.`));
+    return;
   }
+  const opened = {kind: source.kind, contents, work};
+  const {conflicting} = makePlan(opened);
+  if (conflicting.length > 0) askWhichWork(opened, conflicting);
+  else await takeWork(opened, []);
+}
+
+function makePlan({contents, work}: Opened): ZipPlan {
+  work.storage.catchUp();
+  return planZip(contents, work);
+}
+
+function askWhichWork(opened: Opened, names: readonly string[]): void {
+  const {kind, contents: {files}, work: {texts}} = opened;
+  showDialog(`This ${kind} has different work`,
+    paragraph(`This browser and the ${kind} both have work in `, listNames(names),
+      '. Nothing has changed yet. The text that you do not choose is kept under Saved.'),
+    makeTag('div', {className: 'row'},
+      button('Keep this browser\'s', () => takeWork(opened, []), 'primary'),
+      button(`Take the ${kind}'s`, () => takeWork(opened, names))),
+    makeTag('p', {className: 'work-note'}, `Taking the ${kind}'s work makes these changes:`),
+    ...names.map(name => drawDifference(name, texts[name]!, files[name]!)));
+}
+
+/** @param agreed she wants the zip's text in these files. */
+async function takeWork(opened: Opened, agreed: readonly string[]): Promise<void> {
+  const {kind, contents, work} = opened;
+  const {files, remarks = []} = contents;
+  // Another tab may have edited more files while she was asked.
+  const {arriving, conflicting, spared} = makePlan(opened);
+  const taken = [...arriving, ...conflicting.filter(name => agreed.includes(name))].sort();
+  const left = [...spared, ...conflicting].filter(name => !taken.includes(name)).sort();
+  const hasWork = work.way.hasSavedWork;
+  const backup = 'versions' in contents ? contents : undefined;
+  const aboutWay = backup === undefined ? [] : takeWay(backup, work);
+  work.versions.addMissing(backup?.versions ?? []);
+  work.predictions.addMissing(backup?.predictions ?? {});
+  for (const name of left) work.versions.rescue(`From a ${kind}`, {[name]: files[name]!});
+  const texts = Object.fromEntries(taken.map(name => [name, files[name]]));
+  work.replaceAll(texts, `Before a ${kind} was opened`);
+
+  const aboutVersions = backup === undefined
+    ? `The ${kind} has no versions. Only the whole of flotilla-work has them.`
+    : `The ${kind} has ${counted(backup.versions.length, 'version')}.`;
+  const aboutPlace = backup?.progress ? await takeProgress(backup.progress, work, {hasWork}) : [];
+  const sentences = [aboutVersions, ...aboutWay, ...remarks, ...aboutPlace];
+  const aboutReplaced = agreed.length === 0 ? '' : ' Your earlier text is under Saved.';
+  const aboutLeft = left.length === 0 ? []
+    : [paragraph('Your work in ', listNames(left), ` stays. The ${kind}'s text is under Saved.`)];
+  showDialog(`The ${kind} is open`,
+    paragraph('Changed: ', taken.length === 0 ? 'nothing' : listNames(taken), '.', aboutReplaced),
+    ...aboutLeft, ...sentences.map(sentence => paragraph(sentence)));
+}
+
+function listNames(names: readonly string[]): HTMLElement {
+  return makeTag('span', {translate: false}, names.join(', '));
+}
+
+/** A browser without work goes to the backup's place. Any other gets a link to it. */
+async function takeProgress(
+  progress: Progress, {storage}: SavedWork, {hasWork}: {readonly hasWork: boolean},
+): Promise<readonly Child[]> {
+  addProgress(storage, progress, {hasWork});
+  const unit = findUnit(loadedPiece('start').units, progress.lab);
+  if (unit === undefined) return [];
+  const link = makeTag('a', {href: `#${unit.address}/${progress.screensByLab[unit.id]}`},
+    `Go to this backup's place in ${unit.name}`);
+  if (link.hash === location.hash) return [];
+  if (hasWork) return [link];
+  location.hash = link.hash;
+  // A new address closes any dialog.
+  await new Promise(resolve => addEventListener('hashchange', resolve, {once: true}));
+  return [`You are back in ${unit.name}, where you left off.`];
 }
 
 /** A backup without a way was made in the full order. It decides only in a browser without work. */

@@ -46,7 +46,7 @@ export class SavedWork {
 
   constructor(
     readonly given: Texts,
-    private readonly storage: MirroredStorage,
+    readonly storage: MirroredStorage,
     private readonly onChange: () => void,
   ) {
     this.versions = new VersionStore(storage);
@@ -134,9 +134,10 @@ export class SavedWork {
     return stamp ?? {modifiedMs: 0, revision: 0};
   }
 
+  /** A given text is not stored, so a file without work follows each new release. */
   private write(name: string, text: string | undefined): void {
     const stamp = {modifiedMs: Date.now(), revision: this.lastStamp(name).revision + 1};
-    if (text === undefined) {
+    if (text === undefined || text === this.given[name]) {
       this.editsByName.delete(name);
       this.removalsByName.set(name, stamp);
     } else {

@@ -11,10 +11,21 @@ export {tryStorage};
 
 /** A unit's record of runs is stored under this, followed by the unit's id. */
 export const RECORD = 'record-1/';
+export const LAST_LAB = 'last-lab';
+/** The name of a unit's last screen is stored under this, followed by the unit's id. */
+export const LAST_SCREEN = 'screen/';
 
 export class SiteStorage extends MirroredStorage {
   constructor() {
-    const top = new URL(`./${document.body.dataset['top'] ?? ''}`, location.href);
-    super(`flotilla:${top.pathname}:`, tryStorage(() => localStorage));
+    super(`flotilla:${findSitePath()}:`, tryStorage(() => localStorage));
   }
+}
+
+/** The browser's storage has the solved challenges under this key, with spaces between them. */
+export function challengesKey(): string {
+  return `flotilla-challenges:${findSitePath()}`;
+}
+
+function findSitePath(): string {
+  return new URL(`./${document.body.dataset['top'] ?? ''}`, location.href).pathname;
 }

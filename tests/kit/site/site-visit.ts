@@ -94,6 +94,16 @@ export class Student {
     return this.page.innerText('.cm-content');
   }
 
+  /** The editor draws only the lines in sight, so this selects all and copies it. */
+  async wholeCode(): Promise<string> {
+    await this.page.press('.cm-content', 'ControlOrMeta+a');
+    return this.page.evaluate(`{
+      const clipboardData = new DataTransfer();
+      document.activeElement.dispatchEvent(new ClipboardEvent('copy', {clipboardData}));
+      clipboardData.getData('text/plain');
+    }`);
+  }
+
   verdict(): Promise<string> {
     return this.page.innerText('#verdict:not(.running)');
   }
@@ -117,11 +127,25 @@ export class Student {
     return checksum;
   }
 
-  async openZip(buffer: Buffer): Promise<string> {
+  async backUp(): Promise<Buffer> {
+    await this.press(/^Saved/);
+    const download = this.page.waitForEvent('download');
+    await this.press('Download all my work', 'dialog');
+    await this.press('Close');
+    return fs.readFileSync(await (await download).path());
+  }
+
+  /** Returns what the site asks and says. @param answer is pressed if the site asks. */
+  async openZip(buffer: Buffer, answer = 'Take the zip\'s'): Promise<string> {
     await this.press('Files');
     await this.page.setInputFiles('[accept=".zip"]', {name: 'a.zip', mimeType: '', buffer});
     await this.sees('#dialog-title', /zip|Nothing/);
-    const said = await this.page.innerText('dialog');
+    let said = await this.page.innerText('dialog');
+    if (said.includes('has different work') && answer !== 'Close') {
+      await this.press(answer, 'dialog');
+      await this.sees('#dialog-title', 'is open');
+      said += await this.page.innerText('dialog');
+    }
     await this.press('Close');
     return said;
   }

@@ -10,7 +10,7 @@ import {MODEL_RULES} from '../../../tutor/play/model/rules';
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import {byId, makeTag, paragraph, showDialog, showNotice} from '../elements';
 import {siteTop} from '../hosting/site-scripts';
-import {tryStorage} from '../versions/mirrored-storage';
+import {challengesKey, tryStorage} from '../site-storage';
 import {controlPlayer, listClusterActions} from './actions';
 import type {Controls} from './actions';
 import {Challenges} from './challenges';
@@ -35,8 +35,7 @@ export class LargePlayer implements RuleListeners {
   private readonly kept: KeptShows;
   private readonly rules: RuleList = new RuleList(this);
   private readonly controls: Controls;
-  private readonly challenges =
-    new Challenges(tryStorage(() => localStorage), `flotilla-challenges:${siteTop().pathname}`);
+  private readonly challenges = new Challenges(tryStorage(() => localStorage), challengesKey());
 
   constructor(private readonly page: PageListeners) {
     this.player = new Player(document, {

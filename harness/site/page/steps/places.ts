@@ -8,11 +8,10 @@ import type {Editor, EditorPlace} from '../editor';
 import {byId} from '../elements';
 import {showPane, shownPane} from '../panes';
 import type {Pane} from '../panes';
+import {LAST_LAB, LAST_SCREEN} from '../site-storage';
 import type {SiteStorage} from '../site-storage';
 import type {Screen} from './screens';
 
-const LAST_LAB = 'last-lab';
-const LAST_SCREEN = 'screen/';
 const VIEW = 'view';
 
 /** The state of the panes when the page was left. */

@@ -6,7 +6,8 @@
 import {strToU8, zipSync} from 'fflate';
 import type {WayName} from '../../../progress/ways';
 import {
-  CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, VERSIONS_FILE, WAY_FILE, digestEntries,
+  CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE, VERSIONS_FILE, WAY_FILE,
+  digestEntries,
 } from '../../engine/backup-format';
 import type {BackupTexts} from '../../engine/messages';
 import type {Texts} from '../../site-data';
@@ -17,6 +18,14 @@ import type {Version} from './version-store';
 
 const SKIPPED_SHOWN = 10;
 
+export interface Progress {
+  /** These are the names of the rules whose challenges are solved. */
+  readonly challenges: readonly string[];
+  /** The id of the unit that was open. */
+  readonly lab: string | undefined;
+  readonly screensByLab: Texts;
+}
+
 export interface Backup {
   readonly files: Texts;
   readonly versions: readonly Version[];
@@ -24,17 +33,23 @@ export interface Backup {
   readonly way?: WayName | undefined;
   /** These are the reader's choices, by the ids of their predictions. */
   readonly predictions?: Texts;
+  readonly progress?: Progress;
+  /** These files were as their release gave them. */
+  readonly untouched?: readonly string[];
   /** These sentences tell how it differs from the download. */
   readonly remarks?: readonly string[];
 }
 
-export function zipBackup({files, versions, way, predictions = {}}: Backup): Uint8Array {
+export function zipBackup(backup: Backup): Uint8Array {
+  const {files, versions, way, predictions = {}, progress, untouched} = backup;
   const entries = new Map([[VERSIONS_FILE, strToU8(JSON.stringify(versions))]]);
   for (const [name, text] of Object.entries(files)) entries.set(FOLDER + name, strToU8(text));
   if (way !== undefined) entries.set(WAY_FILE, strToU8(way));
   if (Object.keys(predictions).length > 0) {
     entries.set(PREDICTIONS_FILE, strToU8(JSON.stringify(predictions)));
   }
+  if (progress !== undefined) entries.set(PROGRESS_FILE, strToU8(JSON.stringify(progress)));
+  if (untouched !== undefined) entries.set(UNTOUCHED_FILE, strToU8(untouched.join('\n')));
   entries.set(CHECKSUM_FILE, strToU8(digestEntries(entries)));
   return zipSync(Object.fromEntries(entries));
 }
@@ -44,8 +59,12 @@ export function parseBackup(texts: BackupTexts): Backup {
   const versions = parseVersions(texts.versions);
   const way = readWayName(texts.way.trim());
   const predictions = parsePredictions(texts.predictions);
+  const progress = parseProgress(texts.progress);
+  // She may have worked in the unpacked folder since.
+  const untouched = isUnchanged ? texts.untouched.match(/.+/g) : null;
   const backup = {
     files, versions: versions ?? [], ...way && {way}, ...predictions && {predictions},
+    ...progress && {progress}, ...untouched && {untouched},
   };
   if (isUnchanged && versions !== undefined) return backup;
 
@@ -62,6 +81,15 @@ export function parseBackup(texts: BackupTexts): Backup {
 function parsePredictions(text: string): Texts | undefined {
   try {
     return selectChoices(JSON.parse(text.trim()));
+  } catch {
+    return undefined;
+  }
+}
+
+function parseProgress(text: string): Progress | undefined {
+  try {
+    const {challenges, lab, screensByLab} = JSON.parse(text.trim()) as Progress;
+    return {challenges: challenges.map(String), lab, screensByLab: selectChoices(screensByLab)};
   } catch {
     return undefined;
   }

@@ -11,7 +11,12 @@ const CHANGED_LINES_MAX = 2000;
 const TAGS_BY_SIGN: Readonly<Record<string, 'ins' | 'del' | 'span'>> =
   {'+': 'ins', '-': 'del', ' ': 'span'};
 
-export function drawDifference(before: string, after: string): HTMLElement {
+export function drawDifference(name: string, before: string, after: string): HTMLElement {
+  return makeTag('figure', {className: 'changed-file'},
+    makeTag('figcaption', {translate: false}, name), drawLines(before, after));
+}
+
+function drawLines(before: string, after: string): HTMLElement {
   const options = {context: 2, maxEditLength: CHANGED_LINES_MAX, stripTrailingCr: true};
   const patch = structuredPatch('', '', before, after, '', '', options);
   const block = makeTag('pre', {className: 'difference', tabIndex: 0});

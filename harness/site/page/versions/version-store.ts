@@ -57,7 +57,9 @@ export class VersionStore {
     if (Object.keys(texts).length === 0) return;
     const rescues = this.list().filter(({kind}) => kind === 'rescue');
     const repeated = rescues.filter(version => hasSameTexts(version, texts));
-    const expired = rescues.filter(version => !repeated.includes(version)).slice(RESCUES_MAX - 1);
+    const others = rescues.filter(version => !repeated.includes(version));
+    // Only the oldest one expires, so the versions of a backup push out none of this browser's.
+    const expired = others.length < RESCUES_MAX ? [] : others.slice(-1);
     this.add({kind: 'rescue', title, texts, atMs: this.nextTimeMs()});
     for (const {key} of [...repeated, ...expired]) this.storage.free(key);
   }

@@ -89,9 +89,8 @@ function drawChanges(page: Workplace, {key, texts}: StoredVersion): readonly HTM
     : 'Restoring makes these changes. Your current text becomes a version.';
   const controls = makeTag('div', {className: 'row'},
     restore, makeTag('span', {className: 'work-note'}, note), discard);
-  const differences = changed.map(([name, text]) => makeTag('figure', {},
-    makeTag('figcaption', {translate: false}, name),
-    drawDifference(work.texts[name] ?? '', text)));
+  const differences = changed.map(([name, text]) =>
+    drawDifference(name, work.texts[name] ?? '', text));
   return [controls, ...differences];
 }
 

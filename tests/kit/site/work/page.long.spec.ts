@@ -40,13 +40,14 @@ describe('work on the site', () => {
   };
   describe('survives', () => testSurvival(visitAfresh));
   describe('is kept', () => testKeeping(visitAfresh));
+  describe('meets a zip', () => testMeeting(visitAfresh));
+  describe('is in a backup', () => testBackup(visitAfresh));
 
   it('opens from each backup that an earlier release has written', async () => {
     const student = await visitAfresh('untyped/labs.html#warm-up/1');
-    for (const format of [2, 3, 4]) {
-      const folder = path.join(__dirname, `../../compatibility/fixtures/site-storage-${format}`);
-      const said = await student.openZip(fs.readFileSync(path.join(folder, 'flotilla-work.zip')));
-      expect(said).to.match(/The zip is open.*It has \d+ version/s).and.not.include('were changed');
+    for (const format of [2, 3, 4, 5]) {
+      const said = await student.openZip(readFixture(`site-storage-${format}/flotilla-work.zip`));
+      expect(said).to.match(/The zip is open.* has \d+ version/s).and.not.include('were changed');
     }
   });
 
@@ -95,6 +96,81 @@ function testSurvival(visit: Visit): void {
   });
 }
 
+function testMeeting(visit: Visit): void {
+  it('whose skeletons leave it alone', async () => {
+    const atHome = await visit('zips/labs.html#lab-1/2');
+    await atHome.paste('// my log');
+    const backup = await atHome.backUp();
+    const kit = fs.readFileSync(path.join(await builtSite(), 'flotilla-kit.zip'));
+
+    const student = await visit('untyped/labs.html#lab-1/2');
+    await student.write('terms.ts', '// my terms');
+    expect(await student.openZip(backup)).to.include('Changed: log.ts.');
+    expect(await student.openZip(kit)).to.include('Changed: nothing.');
+    expect(await student.code()).to.equal('// my terms');
+    expect(await student.page.innerText('#saved')).to.equal('Saved');
+  });
+
+  it('with different work, and she chooses', async () => {
+    const files = {'log.ts': '// at home', 'terms.ts': '// my terms'};
+    const zip = Buffer.from(zipBackup({files, versions: []}));
+    const student = await visit('zips/labs.html#lab-1/2');
+    await student.paste('// here');
+    expect(await student.openZip(zip, 'Close'))
+      .to.match(/both have work in log\.ts\..*- \/\/ here.*\+ \/\/ at home/s);
+    expect(await student.openZip(zip, 'Keep this browser\'s'))
+      .to.match(/Changed: terms\.ts\..*Your work in log\.ts stays/s);
+    expect(await student.code()).to.equal('// here');
+    await student.press('Saved · 1 version');
+    await student.sees('.version', /From a zip.*\+ \/\/ at home/s);
+    await student.press('Close');
+    expect(await student.openZip(zip)).to.include('Changed: log.ts.');
+    expect(await student.code()).to.equal('// at home');
+    await student.page.press('.cm-content', 'ControlOrMeta+z');
+    expect(await student.code()).to.equal('// here');
+  });
+}
+
+function testBackup(visit: Visit): void {
+  const solve = (rule: string) => `localStorage['flotilla-challenges:/zips/'] ??= '${rule}'`;
+
+  it('with her challenges and her place, and a hand-in is no backup', async () => {
+    const atHome = await visit('zips/labs.html#lab-1/3', solve('vote-once'));
+    await atHome.openLab('lab-3/2');
+    await atHome.press('Hand in');
+    await atHome.press('Close');
+    await atHome.press('Saved');
+    await atHome.sees('dialog', 'Not downloaded yet');
+    await atHome.press('Close');
+    const backup = await atHome.backUp();
+
+    const student = await visit('zips/labs.html#lab-1/2', solve('majority'));
+    expect(await student.openZip(backup)).to.include('You are back in Lab 3');
+    await student.sees('#step-bar [href="#lab-3/2"][aria-current=step]', '');
+    await student.page.evaluate('location.hash = "lab-1"');
+    await student.sees('#step-bar [href="#lab-1/3"][aria-current=step]', '');
+    await student.page.goto(new URL('play.html', student.page.url()).href);
+    await student.page.waitForSelector('#rules-help:has-text("2 of 6")', {state: 'attached'});
+  });
+
+  it('as it was recorded, which only offers its place to a browser with work', async () => {
+    const backup = readFixture('site-storage-5/flotilla-work.zip');
+    const student = await visit('zips/labs.html#lab-1/2');
+    await student.write('commit.ts', '// my commit');
+    expect(await student.openZip(backup)).to.match(/Changed: log\.ts\..*place in Lab 3/s);
+    expect(student.page.url()).to.match(/#lab-1\/2$/);
+    expect(await student.page.evaluate('({...localStorage})')).to.include({
+      'flotilla-challenges:/zips/': 'vote-once',
+      'flotilla:/zips/:screen/1': '"2"',
+      'flotilla:/zips/:screen/3': '"2"',
+    });
+  });
+}
+
+function readFixture(file: string): Buffer {
+  return fs.readFileSync(path.join(__dirname, '../../compatibility/fixtures', file));
+}
+
 function testKeeping(visit: Visit): void {
   it('when a step passes', async () => {
     const student = await visit('untyped/labs.html#warm-up/1');
@@ -113,7 +189,7 @@ function testKeeping(visit: Visit): void {
       writeFilesInto(folder, new Map(files.map(([name, bytes]) => [name, Buffer.from(bytes)])));
       await student.press('Files');
       await student.page.setInputFiles('[webkitdirectory]', folder);
-      await student.sees('dialog', /The folder is open.*Changed: log.ts.*It has 1 version/s);
+      await student.sees('dialog', /The folder is open.*Changed: log.ts.*folder has 1 version/s);
     } finally {
       fs.rmSync(folder, {recursive: true});
     }

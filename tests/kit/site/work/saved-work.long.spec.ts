@@ -79,6 +79,16 @@ describe('the site keeps', () => {
     expect(versionTexts(tab).slice(RESCUES_MAX)).to.deep.equal(['// mine', '// earlier']);
   });
 
+  it('its own versions beside the many newer ones of a backup', () => {
+    const tab = new FakeStorage().openTab();
+    for (const text of ['oldest', 'older', 'current']) tab.work.replace('log.ts', text);
+    const atMs = tab.work.versions.list()[0]!.atMs + 1;
+    tab.work.versions.addMissing(Array.from({length: RESCUES_MAX}, (_, n) =>
+      ({kind: 'rescue', title: 'At home', atMs, texts: {'log.ts': String(n)}})));
+    tab.work.replace('log.ts', undefined);
+    expect(versionTexts(tab)).to.include('older').and.have.length(RESCUES_MAX + 2);
+  });
+
   it('its versions if a file cannot fit anyway', () => {
     const browser = loadFixture('site-storage-1');
     browser.quota = 1000;
