@@ -7,6 +7,8 @@
  */
 import type {CodePlace} from '../../../../report/failure-card';
 import {groupedBy} from '../../../../system/grouped-by';
+import {HIDDEN_CODE} from '../../anonymous-grade';
+import {isAnonymous} from '../../anonymous-view';
 import {countStudents} from '../../lab-states';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
@@ -16,7 +18,6 @@ import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import type {CodeFile} from '../code/code-file';
 import {CODE_STYLE} from '../code/code-style';
-import {hidesCode} from '../code/submitted-code';
 import type {SubmittedCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined} from '../markup';
@@ -84,7 +85,7 @@ function commentPart(mistake: ClassMistake, {courseName}: ClassView): Content {
 }
 
 function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Excerpt {
-  if (hidesCode(made.grade)) return note('The code is not shown while names are hidden.');
+  if (isAnonymous(made.grade)) return note(HIDDEN_CODE);
   const labCode = code.ofLab(made.grade, made.lab);
   if (labCode === undefined) return note('The results do not have these files.');
   const {places, label} = findSuspects(made.lab, withTexts(made).failures);

@@ -8,8 +8,8 @@ import {findLab} from '../../../../scenario/labs';
 import type {GradedTexts} from '../../../../submission/checksum';
 import {PROGRAM_FOLDERS, isFileOfLab, isProgramFile} from '../../../../submission/file-rule';
 import {belongsToLab} from '../../../grader/engine/lab-files';
-import {ANONYMOUS} from '../../../people/people';
-import type {Grade, LabGrade} from '../../../points/grade';
+import type {LabGrade} from '../../../points/grade';
+import type {StaffGrade} from '../../anonymous-grade';
 import {CodeFile} from './code-file';
 
 const FILES_REMEMBERED = 64;
@@ -31,8 +31,8 @@ export class SubmittedCode {
   constructor(private readonly readFiles: FileReader = () => undefined) {}
 
   /** Returns undefined if the files were not kept, or if names are hidden. */
-  ofLab(grade: Grade, {lab, checksum}: LabGrade): LabCode | undefined {
-    if (checksum === undefined || hidesCode(grade)) return undefined;
+  ofLab(grade: StaffGrade, {lab, checksum}: LabGrade): LabCode | undefined {
+    if (checksum === undefined || grade.isAnonymized) return undefined;
     if (this.last?.checksum !== checksum) this.last = {checksum, texts: this.readFiles(checksum)};
     const {texts} = this.last;
     if (texts === undefined) return undefined;
@@ -55,9 +55,4 @@ export class SubmittedCode {
     this.filesByContent.set(content, file);
     return file;
   }
-}
-
-/** Code often names its author. */
-export function hidesCode({submission}: Grade): boolean {
-  return ANONYMOUS.test(submission);
 }

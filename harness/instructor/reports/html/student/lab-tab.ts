@@ -10,11 +10,11 @@ import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
 import {withoutIndent} from '../../../points/typed-text';
+import type {StaffGrade} from '../../anonymous-grade';
 import {noticesOnBrokenLabs} from '../../broken-earlier';
 import {findAnswered, findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX, commentPoints, unwrittenInWords} from '../../remarks';
-import {hidesCode} from '../code/submitted-code';
 import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined, pointsText, signedText} from '../markup';
@@ -29,12 +29,15 @@ import {testList} from './test-list';
 /** A dash after the place goes too, unless it begins a list. */
 const LEADING_PLACE = /^[\w./-]+:\d+(?:[:,]|\s+[-–—](?![^]*\n *[-–—] ))?\s/;
 
+const ANONYMIZED = html`<p class="quiet">While names are hidden, you see no code and nothing that it
+printed, threw or returned. The student's own feedback has all of that.</p>`;
+
 interface LabSetting {
   readonly reader: Reader;
   readonly code: LabCode | undefined;
 }
 
-export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting): Content {
+export function labTab(grade: StaffGrade, lab: LabGrade, {reader, code}: LabSetting): Content {
   const pane = new CodePane(lab.lab, code);
   const mistakes = findMistakes(lab);
   const comments = (grade.comments ?? []).filter(comment => comment.lab === lab.lab);
@@ -45,7 +48,6 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
   }));
   const ofStudent = comments.filter(comment => findAnswered(comment, mistakes) === undefined);
   const points = settledPoints(grade, lab.lab) ?? lab.points;
-  const isHidden = reader.isStaff && hidesCode(grade);
   // The top of the page has this notice for the newest submission.
   const broken = isOfNewest(grade, lab) ? [] : brokenLabNotices([lab]);
   // The card of unwritten code comes after all mistakes, although it may cost more than they do.
@@ -58,10 +60,10 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
 <h2><bdi translate="no">${reader.studentName}</bdi>: <span class="count">${
   pointsText(points)} of ${pointsText(lab.pointsMost)}</span></h2>
 <p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade, lab)}</p>
-${broken.map(notice => html`<p>${notice}</p>`)}${unwritten.map(text => html`<p>${text}</p>`)}
+${grade.isAnonymized ? ANONYMIZED : NOTHING}${
+  broken.map(notice => html`<p>${notice}</p>`)}${unwritten.map(text => html`<p>${text}</p>`)}
 ${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
 ${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}${attemptList(grade, lab.lab)}
-${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
 </div>${pane.write()}`;
 }
 

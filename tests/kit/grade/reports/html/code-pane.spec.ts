@@ -91,13 +91,13 @@ describe('the code of a submission', () => {
     expect(textOf(page)).to.include('// by Ada </li><script>alert(1)</script> \\u202e');
   });
 
-  it('is on the student\'s own page too, and on none while names are hidden', () => {
+  it('is on the student\'s own page too, and only there while names are hidden', () => {
     const withCode = (all: typeof pages): readonly string[] =>
       [...all].filter(([, text]) => /by Ada|href="#code/.test(text)).map(([name]) => name);
     expect(withCode(pages).filter(name => !name.includes('mistakes/')))
       .to.deep.equal(['report/submissions/ada.html', 'feedback/ada.html']);
     for (const name of ['anon_x9Yab', 'Participant_7_assignsubmission_file']) {
-      expect(withCode(pagesFor(name)), name).to.deep.equal([]);
+      expect(withCode(pagesFor(name))).to.deep.equal([`feedback/${name}.html`]);
     }
   });
 
