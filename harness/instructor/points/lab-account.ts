@@ -104,3 +104,9 @@ export interface GrantedExtension {
   /** ISO 8601: the date that it gives. */
   readonly dueAt: string;
 }
+
+export function describePassedOver(accounts: readonly LabAccount[] = []): readonly string[] {
+  return accounts
+    .filter(({hasPassedOver}) => hasPassedOver)
+    .map(({lab}) => `A submission with no file of lab ${lab} was passed over, so another counts`);
+}

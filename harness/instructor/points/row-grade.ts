@@ -16,6 +16,7 @@ import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import type {FailureTexts} from './failure-texts';
+import {describePassedOver} from './lab-account';
 import {deadlineMs} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import type {People, Row} from '../people/people';
@@ -113,12 +114,6 @@ function gradeWith(
     ])],
     ...settled, ...definedFields({times}),
   };
-}
-
-function describePassedOver(accounts: Grade['accounts'] = []): readonly string[] {
-  return accounts
-    .filter(({hasPassedOver}) => hasPassedOver)
-    .map(({lab}) => `A submission with no file of lab ${lab} was passed over, so another counts`);
 }
 
 /** A program waits until its own labs are graded, even if other labs are handed in meanwhile. */

@@ -16,6 +16,7 @@ import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import type {Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import {describePassedOver} from '../points/lab-account';
 import type {Attempt, LabAccount, StaffAccount} from '../points/lab-account';
 import {gradedForm, withListedNames} from '../points/safety';
 import {hasBrokenFile, notLoaded} from './not-loaded';
@@ -45,6 +46,7 @@ const kitWords = computedOnce((): ReadonlySet<string> => {
 export function anonymizeGrade(grade: StaffGrade): StaffGrade {
   if (grade.isAnonymized === true) return grade;
   const {refused, newestRefused, refusals, unclearFiles, passedOver} = grade;
+  const origins = describePassedOver(grade.accounts);
   return {
     isAnonymized: true,
     ...pick(grade, [
@@ -64,6 +66,7 @@ export function anonymizeGrade(grade: StaffGrade): StaffGrade {
       newestRefused: newestRefused && REFUSED,
       refusals: refusals?.map(own => ({...pick(own, ['lab', 'submittedAt']), reason: REFUSED})),
       unclearFiles: unclearFiles?.slice(0, 1).map(() => UNCLEAR),
+      fileOrigins: origins.length === 0 ? undefined : origins,
       comments: grade.comments?.map(anonymizeComment),
       accounts: grade.accounts?.map(anonymizeAccount),
     }),
@@ -80,13 +83,14 @@ function anonymizeLab(lab: LabGrade): LabGrade {
   return {
     ...pick(lab, [
       'lab', 'name', 'title', 'points', 'pointsMost', 'checksum', 'counted', 'ownPoints',
-      'standInPoints', 'capped', 'stepGains',
+      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater',
     ]),
     scenarios: lab.scenarios.map(anonymizeTest),
     ...definedFields({
       earlierStage: earlierStage && anonymizeLab(earlierStage),
       safetyBroken: safetyBroken && withListedNames(safetyBroken),
-      brokenEarlier: brokenEarlier?.map(own => pick(own, ['name', 'missingFiles', 'visibility'])),
+      brokenEarlier: brokenEarlier?.map(own =>
+        pick(own, ['name', 'missingFiles', 'isUnwritten', 'changesVerdict', 'visibility'])),
       pastedCode: pastedCode?.map(own =>
         ({...pick(own, ['firstLine', 'lastLine']), file: anonymizeFile(own.file)})),
       handIns: handIns?.map(own => pick(own, ['submittedAt', 'points', 'isCounted'])),
@@ -150,7 +154,7 @@ function anonymizeComment(comment: StaffComment): StaffComment {
 
 function anonymizeAccount(account: LabAccount): LabAccount {
   return {
-    ...pick(account, ['lab', 'dueAt', 'because', 'visibilities']),
+    ...pick(account, ['lab', 'dueAt', 'because', 'hasPassedOver', 'visibilities']),
     attempts: account.attempts.map(anonymizeAttempt),
     ...account.forStaff && {forStaff: numberMembers(account.forStaff)},
   };
@@ -174,7 +178,7 @@ function numberMembers(account: StaffAccount): StaffAccount {
 function anonymizeAttempt(attempt: Attempt): Attempt {
   return pick(attempt, [
     'submittedAt', 'isByFileTimes', 'isTimeUnknown', 'isCounted', 'standing', 'delay', 'result',
-    'typeErrorCount', 'isChargedForTypes',
+    'isOfOtherLabs', 'typeErrorCount', 'isChargedForTypes',
   ]);
 }
 

@@ -107,6 +107,7 @@ export function flagsForStaff(flags: readonly Flag[], grade: StaffGrade): readon
 
 /** A text that tells of an anonymous submission may quote it, unless it only lists the name. */
 export function matterForStaff(matter: Matter): Matter {
+  if (matter.quotesNobody === true) return matter;
   const {text, headline = '1 matter needs a look', submissions = []} = matter;
   const list = nameList(submissions.map(names => names.join(' and ')));
   const words = text.replace(`: ${list}`, ' ').split(WORD_BREAK);

@@ -52,15 +52,16 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
 /** Says what a student's feedback lacks. The words never depend on the unseen tests' verdicts. */
 export function describeUnseenTests(whole: Grade, seen: Grade): string | undefined {
   const points = roundPoints(sumOf(whole.labs, 'pointsMost') - sumOf(seen.labs, 'pointsMost'));
-  if (points <= 0) return undefined;
-  const sentences = [
+  const mayBeCapped = seen.labs.some(({mayBeCappedLater}) => mayBeCappedLater);
+  if (points <= 0 && !mayBeCapped) return undefined;
+  const sentences = points <= 0 ? ['Some tests are not shown here.'] : [
     `Tests that are not shown here are worth ${points} further points.`,
     'The points on this page are without them.',
   ];
   if (countTestsWithStep(seen) < countTestsWithStep(whole)) {
     sentences.push('They also lack any step points that depend on those tests.');
   }
-  if (seen.labs.some(({mayBeCappedLater}) => mayBeCappedLater)) {
+  if (mayBeCapped) {
     sentences.push('If one of those tests finds that your code can lose data, the safety cap ' +
       'applies, and the lab may earn fewer points than are shown here.');
   }

@@ -19,7 +19,7 @@ export type CountedWords = readonly [singular: string, plural: string];
 
 /** One of the things that a matter lists. */
 export interface MatterItem {
-  /** The default is the submission's name. */
+  /** The default is the submission's name. It never quotes a student's code or file names. */
   readonly shown?: string;
   readonly submission?: string | undefined;
   /** The default is all labs. */
@@ -167,7 +167,7 @@ export function listingMatter(
 ): readonly Matter[] {
   if (items.length === 0) return [];
   const text = `${what}: ${nameList(listShown(items))}`;
-  return [{text, remedy, ...summarizeItems(items, words)}];
+  return [{text, remedy, quotesNobody: true, ...summarizeItems(items, words)}];
 }
 
 /** Makes one matter of several notes. @param subject ends the headline, as in 'students.csv'. */

@@ -118,7 +118,7 @@ describe('an anonymous class', () => {
 
     it('gives each student all of her own feedback', () => {
       expect(readPage(`feedback/${moodleName(501)}`)).to.include(`Type '"Ines"' is not assignable`)
-        .and.include(`${NAME} was here`);
+        .and.include(`${NAME} was here`).and.include('export class RaftLog');
     });
   });
 
@@ -153,8 +153,8 @@ describe('an anonymous class', () => {
 
     before(async () => {
       startCourse();
-      trial.write('in/anon_k1_7001_log.ts', `// ${NAME}`);
-      trial.write('in/anon_k2_7002_log.ts', `// ${NAME} again`);
+      trial.write('in/LATE_anon_k1_7001_log.ts', `// ${NAME}`);
+      trial.write('in/LATE_anon_k2_7002_log.ts', `// ${NAME} again`);
       trial.write(`in/anon_k3_7003_${NAME}.rar`, NAME);
       const pool = fakePool({}, taken => nameEverything(checksumOf(taken.digest)));
       const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
@@ -188,6 +188,22 @@ describe('an anonymous class', () => {
       for (const headline of headlines) expect(page).to.include(headline);
       expect(readPage('report/lab-2')).to.include('1 doubt about the download');
       expect(status()).to.match(new RegExp(`--anyway.*${NAME}`));
+    });
+
+    it('shows the items of a list, because the kit wrote them', () => {
+      expect(readPage('report/lab-1')).to.match(/Canvas marks these late.*anon_k1 \(lab 1\)/);
+    });
+
+    it('keeps what the kit says of earlier labs and of wrong uploads', () => {
+      const brokenEarlier =
+        [{name: '1', isUnwritten: true, changesVerdict: true, visibility: 'visible'}] as const;
+      const attempts = [{isCounted: true, standing: 'only', isOfOtherLabs: true}] as const;
+      const accounts = [{lab: 3, visibilities: [], attempts, hasPassedOver: true}] as const;
+      const labs = [{...madeLab(3), brokenEarlier}];
+      const reduced = anonymizeGrade(madeGrade('anon_k1', {labs, accounts}));
+      expect(reduced.labs[0]!.brokenEarlier).to.deep.equal(brokenEarlier);
+      expect(reduced.accounts).to.deep.equal(accounts);
+      expect(String(reduced.fileOrigins)).to.include('no file of lab 3 was passed over');
     });
 
     it('hides a field that was added later', () => {
@@ -229,6 +245,9 @@ describe('an anonymous class', () => {
         expect((page + printed + status()).match(/.{0,200}--roster/g)).to.deep.equal(null);
         expect(status()).to.include(': 5 students').and.match(/^1 log .* 3 +0 +0$/m);
         expect((await TrialSheet.write(trial)).rows).to.have.length(3);
+        for (const name of ['totals', 'grades']) {
+          expect(trial.read(`results/${name}.csv`)).not.to.match(REAL_NAME);
+        }
       });
     }
 

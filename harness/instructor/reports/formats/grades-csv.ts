@@ -10,7 +10,7 @@ import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {earnedPoints, pointsByHand, roundPoints, settledPoints, sumOf} from '../../points/grade';
 import type {Grade, LabGrade, Student} from '../../points/grade';
-import {gradeForStaff} from '../anonymous-view';
+import {ClassRows} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
 import {refusalSentences} from '../lab-states';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
@@ -32,8 +32,14 @@ type Column = readonly [
 export const gradesCsv: ReportMaker = {
   name: 'csv',
   write(whole) {
-    const grades = whole.map(gradeForStaff);
-    return new Map([['grades.csv', csvOf(grades)], [TOTALS_FILE, totalsCsv(grades)]]);
+    const rows = new ClassRows(whole);
+    const labs = labsOf(whole).map(({lab}) => lab);
+    const isListed = whole.map(grade =>
+      rows.hasAnyRow(grade, labs) || settledPoints(grade) !== undefined);
+    const grades = whole.filter((_, n) => isListed[n]).map(grade => rows.show(grade));
+    const pages = fileNamesOf(whole.map(({submission}) => submission))
+      .filter((_, n) => isListed[n]);
+    return new Map([['grades.csv', csvOf(grades, pages)], [TOTALS_FILE, totalsCsv(grades)]]);
   },
 };
 
@@ -121,9 +127,8 @@ const STAFF_TEXTS = ['reasons', 'comments'];
 /** Excel cuts a cell off at 32,767 characters. */
 const STAFF_CELL_LENGTH_MAX = 32_000;
 
-function csvOf(grades: readonly Grade[]): string {
+function csvOf(grades: readonly Grade[], pages: readonly string[]): string {
   const columns = columnsFor(grades);
-  const pages = fileNamesOf(grades.map(({submission}) => submission));
   const rows = grades.flatMap((grade, n) => membersOf(grade).map(student =>
     columns.map(([, cell, evenIfHeld]) => {
       if (grade.held !== undefined && evenIfHeld === undefined) return '';

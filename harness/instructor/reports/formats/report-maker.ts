@@ -118,6 +118,8 @@ export interface Matter {
   readonly isHarmless?: true;
   /** Every command that changes a course prints its text, and does not only count it. */
   readonly isRepeated?: true;
+  /** No student wrote a word of its text, so pages show it for anonymous submissions too. */
+  readonly quotesNobody?: true;
   /** A confirmation ends when these change, even if the text stays the same. */
   readonly facts?: readonly unknown[];
   /** Version 0.9.0 made the code from these instead. */
