@@ -86,7 +86,8 @@ describe('an anonymous class', () => {
         trial.write(`in/${moodleName(501 + n)}/log.ts`, code);
       }
       trial.write(`in/${moodleName(502)}/${NAME}.ts`, `const ${NAME} = ;`);
-      const request = {labs: '1', download: trial.at('in'), anyway: true, fileTimes: true, jobs: '1'};
+      const request =
+        {labs: '1', download: trial.at('in'), anyway: true, fileTimes: true, jobs: '1'};
       await printedBy(() => gradeCourse(trial.open(), request,
         ({submissions, run}) => gradeClass(submissions, run)));
     });
