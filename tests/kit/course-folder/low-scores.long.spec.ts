@@ -5,6 +5,7 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {Taken} from '../../../harness/instructor/grader/intake/submission';
@@ -117,5 +118,18 @@ describe('a written lab that earns less than half', () => {
 
     await grade(3, {s101: '++--------', s103: SLIP});
     expect(listNames()).to.deep.equal(['s101', 's103']);
+  });
+
+  it('stays confirmed if a marker overwrites or clears the comment, until an undo', async () => {
+    await grade(3, {s100: SLIP, s101: SLIP});
+    await confirm();
+    await printedBy(() => undoInCourse(trial.open()));
+    expect(listNames()).to.deep.equal(['s100', 's101']);
+
+    await confirm();
+    await mark('s100', {comment: 'One index is off.'});
+    await mark('s100', {comment: ''});
+    await mark('s101', {comment: ''});
+    expect(listItems()).to.deep.equal([]);
   });
 });
