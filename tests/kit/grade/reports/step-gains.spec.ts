@@ -18,6 +18,7 @@ import {junitOf} from '../../../../harness/instructor/reports/formats/junit';
 import {
   summarizeSharedPart, summaryOf,
 } from '../../../../harness/instructor/reports/formats/summary';
+import {stepTables} from '../../../../harness/instructor/reports/html/student/step-tables';
 import {rankClassMistakes} from '../../../../harness/instructor/reports/mistakes';
 import {foundLab, foundScenario, madeGrade} from '../run/made-grades';
 import {context} from './formats/example-grades';
@@ -153,6 +154,12 @@ describe('the table of steps on a student\'s page', () => {
       .to.include('2 0.25 0.5 50 % 0').and.include('so there are no step points');
   });
 
+  it('accounts for the hidden tests, which the sum of the passed tests includes', () => {
+    expect(pageOf(lab3({...TWO_STEPS, h1: FAILED}))).to.include('5 of 10 tests passed 2')
+      .and.include('the passed public tests earn 1.')
+      .and.include('Hidden tests belong to no step. Those that passed earn 1 more.');
+  });
+
   it('is left out if no test has passed', () => {
     const untouched = Object.fromEntries(Object.keys(TESTS).map(name => [name, UNWRITTEN]));
     expect(pageOf(lab3(untouched))).to.include('0 of 10 tests').and.not.include('each step');
@@ -239,6 +246,23 @@ describe('any lab 7 with step points, the cap and stand-ins', () => {
       expect(roundPoints(sumOf(ofClassroom, 'score'))).to.equal(grade.total);
       expect(ofClassroom.at(-1)!.name).to.not.include('What else counts');
     }
+  });
+
+  it('has the same tables of steps, whatever the tests that are not shown have found', () => {
+    const tablesOf = (parts: readonly Results[], visibilities: Record<string, Visibility>) => {
+      const scenarios = parts.flatMap((own, n) => listTests(own, 'ab'[n]));
+      const found = foundLab(7, 20, {
+        pointsMost: 20, weights: {public: 16, hidden: 4}, isByPart: true, standIns: 'judged',
+        scenarios,
+      });
+      return stepTables(feedbackOf(gradeOf(found, visibilities)).labs[0]!);
+    };
+    const names = fc.subarray(['a1', 'd2', 'h1', 'h2'] as const, {minLength: 1});
+    fc.assert(fc.property(results, results, results, names, (a, b, other: Results, hidden) => {
+      const visibilities = Object.fromEntries(hidden.map(name => [`a${name}`, 'hidden' as const]));
+      const changed = {...a, ...Object.fromEntries(hidden.map(name => [name, other[name]]))};
+      expect(tablesOf([changed, b], visibilities)).to.deep.equal(tablesOf([a, b], visibilities));
+    }), {seed: 1, numRuns: 60});
   });
 
   it('has JUnit suites that add up to its points', () => {

@@ -25,9 +25,15 @@ export function stepTables(lab: LabGrade): Content {
     return passed === 0 || passed === sumOf(scores, 'all') ? [] : [stepTable(lab, part, scores)];
   });
   if (tables.length === 0) return NOTHING;
-  const aboutHidden = tests.some(({isHidden}) => isHidden)
-    ? ' Hidden tests belong to no step, and their points come on top.' : '';
-  return html`<p><b>Step points.</b> ${STEP_RULE}${aboutHidden}</p>${tables}`;
+  return html`<p><b>Step points.</b> ${STEP_RULE}</p>${tables}${hiddenPoints(lab)}`;
+}
+
+/** Explains why the passed tests earn more above than in the tables. */
+function hiddenPoints({scenarios}: LabGrade): Content {
+  const passed = scenarios.filter(({isHidden, verdict}) => isHidden && verdict === 'passed');
+  if (passed.length === 0) return NOTHING;
+  const points = pointsText(sumOf(passed, 'pointsMost'));
+  return html`<p>Hidden tests belong to no step. Those that passed earn ${points} more.</p>`;
 }
 
 function stepTable(lab: LabGrade, part: string | undefined, scores: readonly StepScore[]): Content {
@@ -38,14 +44,15 @@ function stepTable(lab: LabGrade, part: string | undefined, scores: readonly Ste
     [exactText(score.passed), exactText(score.all), percentText(score), exactText(score.earned)]));
   const sums = tableRow('All', [exactText(passed), exactText(all), '', exactText(earned)]);
   const gain = lab.stepGains?.find(one => one.part === part);
-  const result = gain === undefined ? 'The steps earn no more, so there are no step points.'
+  const result = gain === undefined
+    ? 'The tests earn at least as much, so there are no step points.'
     : `The difference is the step points: ${pointsText(gain.points)}.`;
   return html`<p>The public tests of ${place} have ${exactText(all)} points in
 ${countOf(scores.length, 'step')}, so each step is worth ${exactText(all / scores.length)}.</p>
 <div class="scroll"><table class="sums"><thead><tr><th scope="col">Step</th>${
   TITLES.map(title => html`<th scope="col" class="number">${title}</th>`)}</tr></thead>
 <tbody>${rows}</tbody><tfoot>${sums}</tfoot></table></div>
-<p>The steps earn ${exactText(earned)}, and the passed public tests ${exactText(passed)}.
+<p>The steps earn ${exactText(earned)}, and the passed public tests earn ${exactText(passed)}.
 ${result}</p>`;
 }
 
