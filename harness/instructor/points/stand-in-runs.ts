@@ -77,6 +77,7 @@ export function changesVerdict(broken: BrokenLabFound, own: ScenarioFound, lab: 
   if (own.stoodIn === undefined || own.stoodIn.verdict === own.verdict) return false;
   const {reason = ''} = own;
   const needed = (lab.brokenEarlier ?? []).filter(isAbsent)
+    .filter(({isUnwritten}) => isUnwritten !== true || own.verdict === 'not written')
     .filter(({files}) => files.some(file => reason.includes(`skeleton/${file}`)));
   return isAbsent(broken) ? needed.includes(broken) : needed.length === 0;
 }

@@ -128,16 +128,22 @@ export class LabStates {
     const ruleBreakers = listBroken(lab, findings.filter(({told}) => told.cause === 'rule'));
     const failing = listBroken(lab, findings.filter(({verdict}) => verdict === 'failed'));
     return listBroken(lab, findings).map(broken => {
-      const isSamePart = ({part}: BrokenLabFound): boolean => part === broken.part;
+      // A hidden test must not change what the public tests say of this part.
+      const mayReplace = ({part, test}: BrokenLabFound): boolean =>
+        part === broken.part && test.isHidden === broken.test.isHidden;
       const missingFiles = broken.files.filter(file => this.compiledLabs.isMissing(file));
       if (missingFiles.length > 0) {
-        return ruleBreakers.find(isSamePart) ?? {...broken, missingFiles};
+        return ruleBreakers.find(mayReplace) ?? {...broken, missingFiles};
       }
-      // The tests of a lab that was not begun can fail in the code of a lab before it.
-      const isBegun = broken.files.some(file => !this.compiledLabs.isUntouched(file));
-      const withMistake = isBegun ? failing.find(isSamePart) : undefined;
+      const withMistake = this.isBegun(lab, broken) ? failing.find(mayReplace) : undefined;
       return withMistake ?? {...broken, isUnwritten: true};
     });
+  }
+
+  /** The tests of an untouched part can fail in earlier code, so only its own files count. */
+  private isBegun({parts = []}: Lab, broken: BrokenLabFound): boolean {
+    const {files} = parts.find(({letter}) => letter === broken.part) ?? broken;
+    return files.some(file => !this.compiledLabs.isUntouched(file));
   }
 
   private mayNeedStandIns(lab: Lab, own: readonly Finding[]): boolean {

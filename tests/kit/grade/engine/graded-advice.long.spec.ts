@@ -3,6 +3,8 @@ import {expect} from 'chai';
 import {listDirectTests} from '../../../../harness/instructor/grader/engine/direct-stage';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
 import {summaryOf} from '../../../../harness/instructor/reports/formats/summary';
 import {studentPage} from '../../../../harness/instructor/reports/html/html-report';
 import {findMistakes} from '../../../../harness/instructor/reports/mistakes';
@@ -15,8 +17,21 @@ import {suiteGrader} from './suite-grader';
 
 type Edit = readonly [file: string, find: string, replacement: string];
 
-const policy = {...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''}};
-const FILES = ['log', 'network', 'framing', 'terms', 'replication', 'commit', 'election'];
+interface Changes {
+  readonly edits?: readonly Edit[];
+  /** These files are the skeleton's. */
+  readonly untouched?: readonly string[];
+  readonly missing?: readonly string[];
+}
+
+const policy: Policy = {
+  ...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''},
+  visibility: {...DEFAULT_POLICY.visibility, hidden: 'hidden'},
+};
+const FILES = [
+  'log', 'network', 'framing', 'terms', 'replication', 'commit', 'election', 'timing', 'reads',
+  'persistence', 'compaction', 'kv-store', 'kv-server', 'kv-client',
+];
 const LAB_2 = ['network', 'framing'];
 /** The grader searches a lab only if it has tested the earlier ones. */
 const ONE_PER_LAB = ['empty', 'in-order', 'terms-1', 'learn-1'];
@@ -27,13 +42,11 @@ const LEARNS =
 describe('graded feedback', () => {
   const grader = suiteGrader();
 
-  /** @param untouched these files are the skeleton's. */
   function gradeLab(
-    number: string, tests: readonly string[],
-    {edits = [], untouched = []}: {edits?: readonly Edit[]; untouched?: readonly string[]},
+    number: string, tests: readonly string[], {edits = [], untouched = [], missing = []}: Changes,
   ): Promise<Grade> {
     const folder = grader.newFolder();
-    writeFilesInto(folder, FILES.map(name => {
+    writeFilesInto(folder, FILES.filter(name => !missing.includes(name)).map(name => {
       const file = `${name}.ts`;
       const text = readKitFile(`${untouched.includes(name) ? 'skeleton' : 'reference'}/${file}`);
       const own = edits.filter(([edited]) => edited === name).map(([, ...change]) => change);
@@ -94,6 +107,26 @@ describe('graded feedback', () => {
       expect(text).to.include('Lab 2 is not finished').and.include('one test needs that code')
         .and.not.match(/still broken|earlier mistake/);
     }
+  });
+
+  it('says the same of an unfinished lab if one of its hidden tests fails', async () => {
+    const edits: readonly Edit[] = [['framing', 'return frames;', 'return [];']];
+    const cases = [
+      [{untouched: ['network']}, 'Lab 2 is not finished'],
+      [{missing: ['network']}, 'do not include network.ts'],
+    ] as const;
+    for (const [changes, notice] of cases) {
+      const grade = await gradeLab('3', ['own-network', 'sizes'], {...changes, edits});
+      for (const text of bothTexts(feedbackOf(grade))) expect(text).to.include(notice);
+    }
+  });
+
+  it('does not call an untouched part broken for a mistake in a file that it shares', async () => {
+    const grade = await gradeLab('7', ['discard-1', 'retried'], {
+      edits: [['log', 'Index + this.entries.length;', 'Index + this.entries.length + 1;']],
+      untouched: ['compaction'],
+    });
+    for (const text of bothTexts(grade)) expect(text).to.include('Lab 1 is still broken');
   });
 
   it('names an unwritten function beside a mistake', async () => {

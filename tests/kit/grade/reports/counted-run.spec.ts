@@ -184,6 +184,13 @@ describe('a lab on top of a broken one', () => {
       .to.include('Fix the earlier mistake first').and.not.include('Lab 2');
   });
 
+  it('blames a crash on the broken lab, although an unwritten part shares its file', () => {
+    const sharing = {...UNWRITTEN_NETWORK, files: ['network.ts', 'log.ts']};
+    const crash = {...cured, reason: 'termAt (skeleton/log.ts:9) threw a TypeError'};
+    expect(headlineOf(gradeOf([crash], {brokenEarlier: [BROKEN_LOG, sharing]})))
+      .to.include('Fix the earlier mistake first').and.not.include('not finished');
+  });
+
   it('names its own unwritten function, although the run on stand-ins counts', () => {
     const stoodIn = {...PASSED, verdict: 'not written', reason: 'not written yet (§5)'} as const;
     const places = ['takeCommitted() (skeleton/commit.ts:9)', 'append() (skeleton/log.ts:9)'];

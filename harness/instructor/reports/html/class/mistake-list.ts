@@ -6,6 +6,7 @@
 import {countStudents} from '../../lab-states';
 import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake} from '../../mistakes';
+import {findSearched} from '../../suspects';
 import type {ClassView} from '../class-view';
 import {fileNamesOf} from '../file-names';
 import type {Content} from '../markup';
@@ -94,10 +95,10 @@ function buttons(mistake: ClassMistake): Content {
 function findCommonSuspect({cases}: ClassMistake): string | undefined {
   const countsByName = new Map<string, number>();
   let suspectCount = 0;
-  for (const {lab: {fixFirst}, failures} of cases) {
-    if (fixFirst === undefined) continue;
-    if (!failures.some(({name}) => fixFirst.scenarios.includes(name))) continue;
-    const name = fixFirst.place.split(' (')[0]!;
+  for (const {lab, failures} of cases) {
+    const searched = findSearched(lab, failures);
+    if (searched === undefined) continue;
+    const name = searched.place.split(' (')[0]!;
     countsByName.set(name, (countsByName.get(name) ?? 0) + 1);
     suspectCount++;
   }
