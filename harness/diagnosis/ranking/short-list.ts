@@ -18,7 +18,8 @@ import type {Ranking} from './ranking';
  * @param listed the full list, as a test run at home has it.
  */
 export function shortenList(
-  listed: readonly SourceFunction[], {suspects, leaders}: Ranking, inquiry: Inquiry,
+  listed: readonly SourceFunction[], {suspects, leaders}: Ranking,
+  inquiry: Pick<Inquiry, 'otherFailures' | 'isOfLab'>,
 ): readonly SourceFunction[] {
   const own = listed.filter(known => suspects.includes(known));
   const blamed = own.find(known => inquiry.otherFailures.some(test => isTestOf(known, test)));
