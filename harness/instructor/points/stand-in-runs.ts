@@ -22,7 +22,7 @@ export function explainStandInRuns(lab: BothRuns): readonly ExplainedRun[] {
   return lab.scenarios.map(own => {
     const {stoodIn, card} = own;
     if (stoodIn === undefined) return own;
-    if (waitsForOwnFunction(own, lab)) return own;
+    if (waitsForOwnFunction(own, lab)) return {...stoodIn, ...definedFields({reason: own.reason})};
     if (!repeated.has(own)) return withRuleInWords(stoodIn, own);
     const {broke: _onOwn, ...told} = own;
     const {seedsRun, seedsPassed, broke} = stoodIn;

@@ -199,6 +199,13 @@ describe('a lab on top of a broken one', () => {
       .to.include(`Lab 4 needs code that is not written yet: ${places[0]}.`);
   });
 
+  it('takes only the name of an unwritten function from the student\'s own run', () => {
+    const stoodIn = {...PASSED, verdict: 'not written', reason: 'not written yet (§5)'} as const;
+    const waiting = {...unwritten('takeCommitted() (skeleton/commit.ts:9)'), ...UNSAFE, stoodIn};
+    const [lab] = gradeOf([cured, cured, cured, waiting]).labs;
+    expect(lab).to.include({counted: 'stand-ins'}).and.not.have.property('safetyBroken');
+  });
+
   it('does not give away the failure of a test that the policy hides', () => {
     const visibility = {...DEFAULT_POLICY.visibility, scenarios: {'1-append': 'hidden'}} as const;
     const policy = {...DEFAULT_POLICY, visibility};
