@@ -3,7 +3,8 @@
  *
  * A newer worksheet replaces the rows of the students whom it lists. The others keep theirs,
  * because Moodle can export the worksheet of a single tutor group.
- * Promises: pure. A row that cannot be read, or that is clearly older, takes no date away.
+ * Promises: pure. A row that cannot be read, or that is clearly older, takes no date away. A row
+ * from before a submission hides no doubt about it.
  * Read next: personal-acts.ts, which turns the dates into extensions; journal/worksheets.ts.
  */
 import {computedOnce} from '../../system/computed-once';
@@ -31,6 +32,7 @@ export function findMoodleEntries(
     for (const entry of entries) {
       for (const person of findPeople(entry)) {
         const earlier = standing.get(person);
+        if (isBlank(entry) && earlier?.submittedAt !== undefined) continue;
         const keepsDate = entry.isUnread === true || wasExportedBefore(entry, earlier);
         // The rows of an anonymous group all lead to the same people.
         const rival = listed.get(person) ?? (keepsDate ? earlier : undefined);
@@ -40,6 +42,11 @@ export function findMoodleEntries(
     for (const [person, entry] of listed) standing.set(person, entry);
   }
   return standing;
+}
+
+/** True for the row of a student who had neither a submission nor a date at the export. */
+function isBlank({dueAt, submittedAt, isLate, isUnread}: WorksheetEntry): boolean {
+  return [dueAt, submittedAt, isLate, isUnread].every(field => field === undefined);
 }
 
 /** Downloads may be graded in any order, so a row may lack a submission that another one had. */

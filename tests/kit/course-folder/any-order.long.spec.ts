@@ -19,7 +19,7 @@ import {
   expectEqualOutcomes, follow, inOneDownload, oneAtATime, semesters,
 } from './drawn-arrivals';
 import type {Route} from './drawn-arrivals';
-import {CLASS, PLATFORMS, platformsToTest} from './platform-downloads';
+import {CLASS, NAMED_MOODLE, PLATFORMS, platformsToTest} from './platform-downloads';
 import {randomRuns} from './random-runs';
 import {
   emailOf, handedInOn, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse,
@@ -74,6 +74,13 @@ function outcome(trial: TrialCourse): unknown {
   return [trial.gradebook(), Object.fromEntries(grades)];
 }
 
+const orders = fc.shuffledSubarray([...CLASS.keys()], {minLength: CLASS.length});
+
+function inOrder(order: readonly number[]): Route {
+  return (round, earlier) =>
+    oneAtATime(order.flatMap(student => round.filter(({who}) => who === student)), earlier);
+}
+
 describe('any order of the same gradings', () => {
   afterEach(() => sinon.restore());
 
@@ -121,13 +128,20 @@ describe('any order of the same gradings', () => {
     it(`gives the people, totals and items of one download on ${platform.title}`, async () => {
       tickOnEachLook();
       keepCommandsInProcess();
-      const orders = fc.shuffledSubarray([...CLASS.keys()], {minLength: CLASS.length});
       await fc.assert(fc.asyncProperty(semesters, orders, async (semester, order) => {
-        const shuffled: Route = (round, earlier) =>
-          oneAtATime(order.flatMap(student => round.filter(({who}) => who === student)), earlier);
         const expected = await follow(platform, semester, inOneDownload);
-        expectEqualOutcomes(await follow(platform, semester, shuffled), expected, order.join());
+        const actual = await follow(platform, semester, inOrder(order));
+        expectEqualOutcomes(actual, expected, order.join());
       }), {...randomRuns({usual: 1, full: 4}), seed: SEED + PLATFORMS.indexOf(platform)});
     });
   }
+
+  it('lists both latecomers on Moodle, although the last worksheet has only one', async () => {
+    tickOnEachLook();
+    keepCommandsInProcess();
+    const [semester, order] =
+      fc.sample(fc.tuple(semesters, orders), {seed: 62, numRuns: 3, unbiased: true})[2]!;
+    const {items} = await follow(NAMED_MOODLE, semester, inOrder(order));
+    expect(items.join()).to.include('on time in Moodle: ada_l,ben_l');
+  });
 });

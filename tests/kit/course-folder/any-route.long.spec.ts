@@ -18,7 +18,7 @@ import {
 import {describeFacts, directSteps, routes} from './drawn-routes';
 import type {Route} from './drawn-routes';
 import {dateAt} from './drawn-semester';
-import {PLATFORMS, platformsToTest} from './platform-downloads';
+import {NAMED_MOODLE, PLATFORMS, platformsToTest} from './platform-downloads';
 import {randomRuns, SEED} from './random-runs';
 import {listMissedPushes, modelTotal, STUDENTS} from './route-model';
 import type {Facts} from './route-model';
@@ -175,4 +175,11 @@ describe('any way to cut the same uploads into downloads', () => {
         expectModelCells(expected, platform, semester);
       }), {...randomRuns({usual: 1, full: 6}), seed: SEED + PLATFORMS.indexOf(platform)}));
   }
+
+  it('keeps an item about a student whom a later worksheet has without a submission', async () => {
+    const semester = fc.sample(semesters, {seed: 38, numRuns: 2, unbiased: true})[1]!;
+    const expected = await follow(NAMED_MOODLE, semester, inOneDownload);
+    expect(expected.items.join()).to.include('on time in Moodle: cleo,kim_2');
+    expectEqualOutcomes(await follow(NAMED_MOODLE, semester, oneAtATime), expected, 'oneAtATime');
+  });
 });

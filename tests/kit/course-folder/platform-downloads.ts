@@ -76,6 +76,8 @@ function brightspace(title: string, order: (numbers: number[]) => number[]): Pla
   };
 }
 
+export const NAMED_MOODLE = moodle('Moodle');
+
 export const PLATFORMS: readonly Platform[] = [
   {
     title: 'Canvas',
@@ -87,7 +89,7 @@ export const PLATFORMS: readonly Platform[] = [
     place: (upload, file) =>
       `${late(upload)}anon_x${participant(upload)}_${serial(upload)}_${file}`,
   },
-  moodle('Moodle'),
+  NAMED_MOODLE,
   moodle('Moodle with hidden names', 'Participant'),
   moodle('Moodle with hidden names in German', 'Teilnehmerin'),
   {
