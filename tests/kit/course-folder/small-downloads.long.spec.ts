@@ -130,6 +130,39 @@ describe('the way in which work arrives', () => {
     });
   });
 
+  describe('a small download from Blackboard without the texts of its attempts', () => {
+    beforeEach(() => begin('Blackboard'));
+
+    const totalById = (id: string) => students().find(({who}) => who.student?.id === id)?.total;
+
+    async function grade(title: string, day: number, pointsByAccount: Record<string, number>) {
+      for (const [account, points] of Object.entries(pointsByAccount)) {
+        const name = `${title}_${account}_attempt_2020-11-${day}-09-00-00_log.ts`;
+        course.write(`day-${day}/${name}`, `// ${points}`);
+      }
+      await course.grade(1, `day-${day}`);
+    }
+
+    it('stays with an unlisted account that ends like a listed one', async () => {
+      await grade('Lab 1', 10, {ada_l: 9, cleo: 9, ann_cleo: 9});
+      await grade('Lab 1', 11, {ann_cleo: 2});
+      expect([totalById('cleo'), totalOf('ann_cleo')]).to.deep.equal([9, 2]);
+    });
+
+    it('keeps two accounts apart if one ends like the other', async () => {
+      await grade('Lab 1', 10, {cleo: 9, ann_cleo: 2});
+      expect([totalById('cleo'), totalOf('ann_cleo')]).to.deep.equal([9, 2]);
+    });
+
+    it('learns from one listed account where a title with "_" ends', async () => {
+      await grade('Raft_log', 10, {cleo: 9, zed: 2});
+      await grade('Raft_log', 11, {zed: 6});
+      await grade('Raft_log', 12, {ada_l: 9, cleo: 9, zed: 6});
+      const graded = students().filter(({grade: {labs}}) => labs.length > 0);
+      expect(graded.map(({total}) => total)).to.have.members([9, 9, 6]);
+    });
+  });
+
   describe('a team\'s different uploads', () => {
     beforeEach(() => begin('Moodle', {hasTeam: true}));
 

@@ -38,12 +38,11 @@ export const BLACKBOARD_DOWNLOAD: Platform = {
     const told = new Map(found.filter(({entry, file}) => file === '' && entry.isFile())
       .flatMap(({entry, head}) => studentIn(path.join(folder, entry.name), head)));
     const [known] = told;
-    const title = known === undefined ? sharedStart(heads, '_')
+    const title = known === undefined ? findTitle(heads, records)
       : known[0].slice(0, known[0].length - known[1].account.length);
-    const isSettled = known !== undefined || heads.length >= CLASS_MIN;
     return found.map(({head, ...rest}) => {
       const account = told.get(head)?.account ??
-        (isSettled && head.startsWith(title) ? head.slice(title.length) : accountIn(head, records));
+        head.slice((head.startsWith(title) ? title : findTitle([head], records)).length);
       return {
         ...rest, owner: account, submission: account,
         platformName: {platform: 'blackboard' as const, name: told.get(head)?.name ?? account},
@@ -70,14 +69,17 @@ function studentIn(
     ? [] : [[head, {name: name.normalize('NFC'), account}]];
 }
 
-/** The longest ending is the default, because a shorter one may be another student's too. */
-function accountIn(head: string, records: Records): string {
-  const longest = head.slice(shortestTitle(head, '_').length);
-  if (!longest.includes('_')) return longest;
+/** The shortest title is the default, because an account's end may be another account. */
+function findTitle(heads: readonly string[], records: Records): string {
+  const shared = sharedStart(heads, '_');
+  const shortest = shortestTitle(shared, '_');
+  if (heads.length >= CLASS_MIN || shared === shortest) return shared;
   const recorded = new Set(listRecorded(records, 'blackboard').map(({submission}) => submission));
-  const endings = [longest, ...listStarts(longest, '_').map(start => longest.slice(start.length))];
-  return endings.find(word => records.hasAccount(word)) ??
-    endings.find(word => recorded.has(word)) ?? longest;
+  const isKnown = (account: string): boolean =>
+    records.hasAccount(account) || recorded.has(account);
+  return listStarts(shared, '_')
+    .filter(title => title.length >= shortest.length)
+    .find(title => heads.some(head => isKnown(head.slice(title.length)))) ?? shortest;
 }
 
 /** '' for a file that cannot be read: then its name has to do. */
