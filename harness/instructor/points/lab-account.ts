@@ -105,7 +105,9 @@ export interface GrantedExtension {
   readonly dueAt: string;
 }
 
-export function describePassedOver(accounts: readonly LabAccount[] = []): readonly string[] {
+export function describePassedOver(
+  accounts: readonly Pick<LabAccount, 'lab' | 'hasPassedOver'>[] = [],
+): readonly string[] {
   return accounts
     .filter(({hasPassedOver}) => hasPassedOver)
     .map(({lab}) => `A submission with no file of lab ${lab} was passed over, so another counts`);

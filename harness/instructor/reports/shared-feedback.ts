@@ -10,6 +10,7 @@ import {definedFields} from '../../host/json';
 import {withoutConfirmations} from '../points/confirmations';
 import {studentsOf} from '../points/grade';
 import type {Grade, LabAdjustment, StaffComment} from '../points/grade';
+import {describePassedOver} from '../points/lab-account';
 import type {GroupUpload} from './formats/report-maker';
 import {isOfNewest} from './html/student/lab-tab';
 
@@ -45,6 +46,7 @@ export function findSharedPart(group: GroupUpload): SharedPart {
     submission: name, students, ...definedFields({student: students[0]}),
     comments: [...comments, ...describeUnplacedItems(adjustments, comments)],
     refusals: shared(member => member.refusals),
+    fileOrigins: describePassedOver(shared(listPassedOver)),
     ...describeSharedFiles(members, labs),
     points: 0, pointsMost: 0, total: 0, typePenalty: 0,
   };
@@ -85,6 +87,10 @@ export function listFormerFacts(member: Grade): unknown {
     adjustments, columns, late, total, listShownComments(member),
     [quiz, hunt, override, ownDueDates, excused, missed, withdrawn],
   ];
+}
+
+function listPassedOver({accounts = []}: Grade): readonly {lab: number; hasPassedOver: true}[] {
+  return accounts.flatMap(({lab, hasPassedOver}) => (hasPassedOver ? {lab, hasPassedOver} : []));
 }
 
 function listShownComments({comments = []}: Grade): readonly StaffComment[] {

@@ -38,6 +38,7 @@ import {beginShortcuts, endShortcuts} from './trial-shortcuts';
 
 type Row = Record<string, string>;
 type Corrections = Readonly<Record<number, number>>;
+type Judge = (taken: Taken, labs: readonly number[]) => Partial<SubmissionFound>;
 
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
 export const LABS = [1, 2, 3] as const;
@@ -60,8 +61,7 @@ export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00
  * @param judge replaces findings, for a test in which the first line does not decide the points.
  */
 export function fakePool(
-  corrections: Corrections,
-  judge?: (taken: Taken, labs: readonly number[]) => Partial<SubmissionFound>,
+  corrections: Corrections, judge?: Judge,
 ): NonNullable<ClassOptions['grader']>['pool'] {
   return {
     prepare: () => undefined, stop: () => undefined,
@@ -111,11 +111,12 @@ function fakeKitDigest(corrections: Corrections): string {
 }
 
 export function gradeWithFake(
-  {submissions, run}: Grading, corrections: Corrections = {},
+  {submissions, run}: Grading, corrections: Corrections = {}, judge?: Judge,
 ): Promise<GradedClass> {
+  const pool = fakePool(corrections, judge);
   return gradeClass(submissions, {
     ...run, kitDigest: fakeKitDigest(corrections),
-    grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool(corrections)},
+    grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool},
   });
 }
 
@@ -156,6 +157,7 @@ export class TrialCourse {
    * test that searches or compares the whole folder needs ALL_REPORTS.
    */
   reports: readonly string[] = [];
+  judge?: Judge;
 
   /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
   constructor(settings: object = {}) {
@@ -206,8 +208,8 @@ export class TrialCourse {
 
   grade(lab: number, download: string, more: Partial<GradeRequest> = {}): Promise<string> {
     const request = {labs: String(lab), download: this.at(download), ...UNCHECKED, ...more};
-    return printedBy(() =>
-      gradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
+    return printedBy(() => gradeCourse(this.open(), request, setup =>
+      gradeWithFake(setup, this.corrections, this.judge)));
   }
 
   regrade(more: RegradeRequest = {}): Promise<string> {

@@ -62,8 +62,8 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
 /** Summarizes the part that a group shares, which has no total. */
 export function summarizeSharedPart(shared: SharedPart): string {
   const notes = [
-    ...refusalSentences(shared), ...shared.labs.flatMap(explainLabPoints),
-    ...adjustmentsInWords(withoutRubric(shared)),
+    ...refusalSentences(shared), ...(shared.fileOrigins ?? []).map(text => `${text}.`),
+    ...shared.labs.flatMap(explainLabPoints), ...adjustmentsInWords(withoutRubric(shared)),
   ];
   return [
     describeSharedPart(shared), '', ...pointsTable(shared), ...brokenLabLines(shared),

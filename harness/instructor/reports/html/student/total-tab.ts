@@ -37,7 +37,8 @@ ${howItWasGraded(grade, reader)}</div>`;
 export function detailsTab(shared: Grade): Content {
   const marks = gradedExtras(shared).map(({heading, points, pointsMost, result}) =>
     staffNote(`${heading}: ${pointsText(points)} of ${pointsText(pointsMost)}`, result));
-  return html`<div class="story"><h2>Details</h2>${marks}${notesWithoutTab(shared)}
+  const origins = (shared.fileOrigins ?? []).map(text => html`<p>${text}.</p>`);
+  return html`<div class="story"><h2>Details</h2>${origins}${marks}${notesWithoutTab(shared)}
 ${typeErrors(shared)}${shared.digest === '' ? NOTHING : gradedFiles(shared)}</div>`;
 }
 
