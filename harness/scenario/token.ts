@@ -43,6 +43,8 @@ const BEFORE_VERSION_0_10 = /^0\.\d\./;
 const CHANGED_IN_0_10: ReadonlySet<string> =
   new Set(['6-read-old-answer', '6-read-two-minorities', '2-random-streams']);
 
+const BEFORE_VERSION_0_11 = /^0\.(?:\d|10)\./;
+
 export interface Token {
   readonly lab: number;
   readonly name: string;
@@ -63,6 +65,7 @@ export function replaysExactly(
   if (version === kitVersion()) return true;
   if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
   if (CHANGED_IN_0_10.has(`${lab}-${name}`) && BEFORE_VERSION_0_10.test(version)) return false;
+  if (lab === 7 && name === 'varied-snapshots' && BEFORE_VERSION_0_11.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }

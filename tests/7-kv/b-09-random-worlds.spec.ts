@@ -4,7 +4,7 @@
  * Paper: §7; §5.4.3, Figure 3.
  */
 import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
-import type {ScenarioOptions} from '../../harness/scenario';
+import type {Scene, ScenarioOptions} from '../../harness/scenario';
 import {seedsOf} from '../../harness/search/crash-points';
 import {DRAWN_FAULTS, playDrawnRun} from '../../harness/protocols/raft/stories/drawn-run';
 import {calmPhase, cruelPhase, drawnConditions, FAULTS} from './b-random-world';
@@ -15,6 +15,15 @@ const CRUEL = {
   conditions: drawnConditions, unsynced: 'a prefix may survive',
   faults: ['loss', 'duplication', 'reordering', 'delay', ...FAULTS],
 } satisfies Partial<ScenarioOptions>;
+
+/** Random faults need not leave anybody behind a snapshot, so one follower misses two of them. */
+async function missSnapshots({cluster}: Scene): Promise<void> {
+  const [away = ''] = cluster.others(await cluster.checkOneLeader());
+  cluster.crash(away);
+  for (const command of 'ghijklmnop') await cluster.one(command, {servers: 2});
+  await cluster.restart(away);
+  await cluster.one('all three', {servers: 3});
+}
 
 lab('7b', 'snapshots', () => {
   section('Figure 3', 'random worlds', () => {
@@ -52,6 +61,7 @@ lab('7b', 'snapshots', () => {
       await cutOffForLong(scene);
       for (const command of 'abcdef') await scene.cluster.offerToAnybody(command);
       await calmPhase(scene);
+      await missSnapshots(scene);
       await goOnWithoutMinority(scene);
     });
 

@@ -208,6 +208,7 @@ describe('the build', () => {
     expect(exactVersions(6, 'read-old-answer')).to.deep.equal(['0.10.0', kitVersion()]);
     expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(['0.10.0', kitVersion()]);
     expect(exactVersions(2, 'random-streams')).to.deep.equal(['0.10.0', kitVersion()]);
+    expect(exactVersions(7, 'varied-snapshots')).to.deep.equal([kitVersion()]);
     expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
 });
