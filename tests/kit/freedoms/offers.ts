@@ -150,7 +150,7 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
       'In a real cluster a record may hold 100,000 entries, too many for ' +
       '`list.push(...entries)`. No test is that long.'],
     [['syncs-each-record'],
-      'A server may sync the vote and the log separately, but never for a heartbeat.'],
+      'A server may sync the vote and the log separately, but not more often.'],
     [['sends-what-needs-no-sync'],
       'A message that depends on nothing new may leave before the sync.'],
     [['leader-syncs-first'],

@@ -75,6 +75,15 @@ export const WITHDRAWN: readonly Withdrawn[] = [
     ]},
   },
   {
+    id: 'no-sync-for-any-heartbeat', failsIn: [7, 'told-5'],
+    change: 'a server never syncs for a heartbeat, which may bring a later term',
+    edits: {'persistence.ts': [['    else this.appendChanges(changes);\n', `
+    else if (changes.log === undefined && outgoing[0]?.message.type === 'AppendEntriesResults') {
+      if (changes.vote) this.disk.append(this.vote());
+    } else this.appendChanges(changes);
+`]]},
+  },
+  {
     id: 'confirms-the-snapshot', failsIn: [7, 'direct-covered-request'],
     change: 'a follower may confirm just the entries that it has discarded',
     edits: {'replication.ts': [confirmDiscarded('state.log.lastIncludedIndex')]},
