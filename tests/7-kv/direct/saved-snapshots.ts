@@ -6,9 +6,9 @@
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 import {
   expectAllSent, expectNothingWritten, expectPromisesKept, expectRestored, expectRestoredEachTime,
-  expectSavedInTime, runHistory,
+  expectSavedInTime, expectToldApart, runHistory,
 } from './saving-checks';
-import type {History} from './saving-checks';
+import type {History, Twins} from './saving-checks';
 import {accepts, appends, installs, refuses, stands, takesSnapshot, votes} from './saving-inputs';
 
 const ANSWER = 'persistence.answer';
@@ -51,6 +51,18 @@ const LONG_TAIL: History = {
   inputs: [accepts(1, {from: 1, terms: '1 '.repeat(LONG_LOG_COUNT)}), takesSnapshot(2)],
 };
 
+function withSnapshot({term = 9, votedFor = 'S2', terms = '1 1 7 7 8', data = 'a'}): History {
+  return {inputs: [votes(votedFor, term), accepts(term, {from: 1, terms}), takesSnapshot(3, data)]};
+}
+
+const TWINS: readonly Twins[] = [
+  {part: 'the snapshot\'s data', twin: withSnapshot({data: 'b'})},
+  {part: 'currentTerm', twin: withSnapshot({term: 10})},
+  {part: 'votedFor', twin: withSnapshot({votedFor: 'S3'})},
+  {part: 'entry 4', twin: withSnapshot({terms: '1 1 7 8 8'})},
+  {part: 'entry 5', twin: withSnapshot({terms: '1 1 7 7 9'})},
+].map(twins => ({...twins, history: withSnapshot({})}));
+
 export const tests = [
   directTest({
     step: 3, name: 'direct-snapshot-synced', calls: ANSWER,
@@ -66,6 +78,11 @@ export const tests = [
     step: 3, name: 'direct-snapshot-sends', calls: ANSWER,
     title: 'answer still sends its messages when it saves a snapshot',
   }, run => expectAllSent(run, {inputs: [INSTALLS]})),
+
+  directTest({
+    step: 3, name: 'direct-rewrites-everything', calls: ANSWER,
+    title: 'answer keeps the term, the vote and the rest of the log when it saves a snapshot',
+  }, TWINS, expectToldApart),
 
   directTest({
     step: 3, name: 'direct-restores-snapshot', calls: RESTORE, alsoCalls: [ANSWER],

@@ -19,6 +19,13 @@ export interface History {
   readonly inputs: readonly Input[];
 }
 
+/** The two histories end in states that differ only in `part`. */
+export interface Twins {
+  readonly part: string;
+  readonly history: History;
+  readonly twin: History;
+}
+
 const FIELDS = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
 type Field = (typeof FIELDS)[number];
 
@@ -108,6 +115,17 @@ function findUnsynced(
   const [early, late] = [synced, written].map(records =>
     persistentState(saving.restartUnseen(records).server.state));
   return fields.find(field => JSON.stringify(early![field]) !== JSON.stringify(late![field]));
+}
+
+/** Records may have any form. But if two states leave the same ones, restore is not to blame. */
+export function expectToldApart(run: CaseRun, {part, history, twin}: Twins): void {
+  const {written} = runHistory(run, history).saving.disk;
+  const ofTwin = runHistory(run.withoutStory(), twin).saving.disk.written;
+  if (JSON.stringify(written) !== JSON.stringify(ofTwin)) return;
+  run.failInWords({
+    name: part, actual: 'not on the disk', expected: 'in the new records',
+    why: `${REWRITES} the term, the vote, the snapshot and every entry after the snapshot.`,
+  });
 }
 
 /** Restarts the server with all that it has written, and checks its state. */

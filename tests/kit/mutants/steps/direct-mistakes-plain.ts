@@ -98,9 +98,18 @@ export const PLAIN_MISTAKES: readonly DirectMistake[] = [
     says: 'After discardThrough(2), lastIncludedTerm is 0 — it must be 5', why: 'Read that term',
   },
   {
-    ...PERSISTENCE, test: 'direct-restores-snapshot', mistake: 'leaves the log out of a rewrite',
+    ...PERSISTENCE, test: 'direct-rewrites-everything', mistake: 'leaves the log out of a rewrite',
     edits: omit('if (log.lastIndex >= from) records.push({from, entries: log.entriesFrom(from)});'),
-    says: 'log.lastIndex is 3 — it must be 5', why: 'so it must hold the rest of the log too',
+    says: 'entry 4 is not on the disk', why: 'every entry after the snapshot',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-rewrites-everything', mistake: 'leaves the vote out of a rewrite',
+    edits: [['DiskRecord[] = [this.vote()];', 'DiskRecord[] = [];']],
+    says: 'currentTerm is not on the disk', why: 'so it must hold the term',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-restores-snapshot', mistake: 'restores no snapshot',
+    edits: omit('state.snapshot = snapshot;'), says: 'state.snapshot is null', why: 'are gone',
   },
   {
     lab: 7, file: 'kv-server.ts', test: 'direct-read', harms: 'progress',
