@@ -89,7 +89,7 @@ export const tests = [
 
   directCase({
     step: 6, name: 'direct-debug-log', calls: 'network.setDebugLog', alsoCalls: ['network.send'],
-    title: 'setDebugLog gets a function that hears of each message',
+    title: 'setDebugLog makes the network report what happens to a message',
   }, run => {
     const events: string[] = [];
     const write = run.named('write', ({what}: NetworkEvent) => void events.push(what));
