@@ -14,7 +14,7 @@ import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {counted, wrap} from '../world/text-layout';
 import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
-import {paintFor, tidy, visibleWidth} from './look';
+import {countRows, paintFor, tidy, visibleWidth} from './look';
 import type {PlainTest} from './plain-test';
 import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
@@ -62,6 +62,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly verboseCommand?: string | undefined;
   /** After a run of whole labs, this gives the command of a failed test's step. */
   readonly stepCommandFor?: (result: ScenarioResult) => string | undefined;
+  /** Says how to get write access, if a file of the run could not be saved. */
+  readonly accessLines?: () => Lines | undefined;
   /** Reads the student's files. Without it, the report quotes no code. */
   readonly readCode?: CodeReader;
   /** Lines that the command prints before and after the report. */
@@ -233,11 +235,16 @@ export class LabReport {
     this.summary ??= this.writeResults();
     const {results, summary, firstPart} = this;
     const below = firstPart === undefined || firstPart.told.isEarly === true ? [] : firstPart.lines;
+    const options = this.withPresentSize();
+    const {screen, size} = options;
+    // This advice goes right before the sum, so that a small terminal shows it.
+    const advice = end.explained?.isSearching === true ? [] : options.accessLines?.() ?? [];
+    const rest = screen && {...screen, rows: screen.rows - countRows(advice, size?.columns)};
     return endingLines({
-      ...summary, results, end, options: this.withPresentSize(), notice: this.firstNotice,
+      ...summary, results, end, options: {...options, screen: rest}, notice: this.firstNotice,
       plainTests: this.listToldPlainTests(), notRun: this.left, unreached: this.unreachedTests,
-      linesUsed: summary.linesUsed + below.length, told: firstPart?.told,
-    });
+      linesUsed: summary.linesUsed + below.length + advice.length, told: firstPart?.told,
+    }).toSpliced(-1, 0, ...advice);
   }
 
   /** Writes the lines of tests or labs that were held back. */

@@ -17,7 +17,6 @@ import {
 } from '../progress/way-progress';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
-import {output} from '../report/output';
 import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {canRunHere} from '../scenario/definition';
@@ -57,6 +56,8 @@ interface UnitResults extends TestedCode, Omit<Finished, 'typeErrors'> {
 export class RunProgress {
   readonly store: ProgressStore;
   readonly codeByUnit = new Map<Unit, TestedCode>();
+  /** True if `finish` could not save a student's run. */
+  isUnsaved = false;
   private ranStandings: readonly Standing[] = [];
   private postponed: PostponedTests = new Map();
 
@@ -148,8 +149,8 @@ export class RunProgress {
     // The reference is no student's work, so nothing is done and nothing comes next.
     if (testsKitSolution(this.run)) return [];
     const finished = {results, typeErrors, runNumber};
-    const lines = isSaved ? []
-      : ['This run could not be saved in build/progress/.', ...output.adviseOnAccess?.() ?? []];
+    this.isUnsaved = !isSaved;
+    const lines = isSaved ? [] : ['This run could not be saved in build/progress/.'];
     const warning = subject.program ? loadStaleBuild().warnOfStaleBuild(subject.program) : [];
     lines.push(...warning.map(line => tidy(line, look)));
     const standings = store.standings();

@@ -81,6 +81,8 @@ function reportOptions(run: TestRun, tests: RunningTests): ConsoleReportOptions 
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options), bails: options.bail === true,
     openingLines: async look => run.progress?.recheck(look, {host: tests.running.host, signal}),
+    accessLines: () =>
+      (run.progress?.isUnsaved || tests.traces.isUnsaved ? output.adviseOnAccess?.() : undefined),
     brokenLines: look => run.progress?.brokenLines(look),
     nextLines: async look => {
       const results = [...tests.definitionsByResult.keys()];

@@ -42,6 +42,8 @@ const FILE_BYTES_MOST = 2_800_000;
 const STEPS_IN_FILE = 20_000;
 
 export class TraceWriter {
+  /** True if a file could not be written. */
+  isUnsaved = false;
   private readonly paths = new Map<ScenarioResult, string>();
 
   constructor(private readonly options: TraceWriterOptions) {}
@@ -73,6 +75,7 @@ export class TraceWriter {
     const drawn = trace.steps.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_IN_PICTURE);
     await output.pictureLinks?.open();
     const picture = output.keepPicture(`${token}.html`, {result, trace: drawn});
+    this.isUnsaved ||= picture === null || written === null;
     const shown = picture ?? written;
     if (shown !== null) this.paths.set(result, shown);
   }

@@ -21,7 +21,7 @@ describe('a copy whose build/ and traces/ belong to root', () => {
       cwd: copy, encoding: 'utf8', uid: NOBODY, gid: NOBODY,
       env: {FLOTILLA_CACHE: path.join(top!, 'cache')},
     });
-    return {status, text: stdout + stderr};
+    return {status, stdout, text: stdout + stderr};
   }
 
   function run(...words: string[]): number | null {
@@ -58,5 +58,13 @@ describe('a copy whose build/ and traces/ belong to root', () => {
   it('still finds a type error', () => {
     edit(copy, 'skeleton/log.ts', 'lastIncludedTerm = 0;', 'lastIncludedTerm: string = 0;');
     expect(run('test', 'log', 'step', '2')).to.equal(1);
+  });
+
+  it('ends a failing report with the advice, even if only traces/ is locked', () => {
+    edit(copy, 'skeleton/log.ts', 'entries.slice(offset).map', 'entries.map');
+    const test = (): string => runAsNobody('harness/cli/flotilla.js', 'test', 'log').stdout;
+    expect(test()).to.match(/"\$USER" build traces\n\d+ passed/);
+    fs.chownSync(path.join(copy, 'build'), NOBODY, NOBODY);
+    expect(test()).to.match(/"\$USER" traces\n\d+ passed/);
   });
 });

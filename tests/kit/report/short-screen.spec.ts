@@ -30,6 +30,7 @@ interface Run {
   readonly plainTest?: PlainTest;
   readonly found?: Partial<ExplainedProblems>;
   readonly end?: ReportEnd;
+  readonly options?: Partial<LabReportOptions>;
 }
 
 const COMMAND = 'npm test election step 2';
@@ -79,7 +80,7 @@ function listResults({result, second}: Run): readonly ScenarioResult[] {
 
 function print(run: Run, options: Omit<LabReportOptions, 'write'>): string {
   let text = '';
-  const report = new LabReport({...options, write: more => { text += more; }});
+  const report = new LabReport({...options, ...run.options, write: more => { text += more; }});
   const results = listResults(run);
   report.notice(run.notice);
   for (const result of results) report.result(result);
@@ -205,6 +206,15 @@ describe('the last screen of a short terminal', () => {
         .to.match(/fails now\.\n {2}It broke.*npm test log step 2\n1 passed, 0 failed$/s);
       expect(findVisibleText({notice, end, result: waiting('vote', 31)}, terminal))
         .to.match(/vote\(\) is not written yet.*fails now/s);
+    }
+  });
+
+  it('keeps the advice about write access in view, beside the failure', () => {
+    const advice = [`You need write access. ${'word '.repeat(11)}`, '  sudo chown'];
+    for (const terminal of [...TERMINALS, {rows: 24, columns: 100}]) {
+      const options = {accessLines: () => advice};
+      expect(findVisibleText({result: DIRECT, options}, terminal))
+        .to.match(/It broke.*vote \(.*You need write access.*sudo chown\n0 passed/s);
     }
   });
 
