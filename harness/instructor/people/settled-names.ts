@@ -26,8 +26,7 @@ interface SettledEntry extends Numbered {
 
 export class SettledNames {
   private readonly assignments = computedOnce(() => [...groupNamesByLab(this.handIns).values()]);
-  private readonly hiddenNames = computedOnce(() =>
-    this.assignments().map(names => findHiddenName(listParticipants(names))));
+  private readonly hiddenNames = computedOnce(() => this.assignments().flatMap(listHiddenNames));
   /** Each entry is there under both of its numbers. */
   private readonly entriesByNumber = computedOnce(() => {
     const entries = this.assignments().flatMap(names => this.settleNumbers(names));
@@ -89,8 +88,17 @@ function listPrefixes(names: readonly RecordedName[]): readonly (readonly [strin
   return prefix === '' ? [] : repositories.map(repository => [repository, prefix]);
 }
 
-/** The submission's own name has the word even if a run has recorded it as hidden. */
-function listParticipants(names: readonly RecordedName[]): readonly string[] {
-  const participants = names.flatMap(({submission}) => platformNameIn(submission) ?? []);
-  return [...new Map(participants.map(({number, name = HIDDEN_NAME}) => [number, name])).values()];
+/** Moodle may have shown the names since, so each participant counts with her first one. */
+function listHiddenNames(names: readonly RecordedName[]): readonly string[] {
+  // The submission's own name has the word even if a run has recorded it as hidden.
+  const participants = names.flatMap(({submission, platformName}) => {
+    const participant = platformNameIn(submission);
+    if (participant === undefined) return [];
+    const {number, name = HIDDEN_NAME} = participant;
+    return {number, name, wasHidden: platformName.name === undefined};
+  });
+  const firstNames = [...groupedBy(participants, ({number}) => number).values()]
+    .map(([first]) => first!.name);
+  const recorded = participants.filter(({wasHidden}) => wasHidden).map(({name}) => name);
+  return [...new Set([...recorded, findHiddenName(firstNames) ?? HIDDEN_NAME])];
 }

@@ -71,6 +71,17 @@ describe('the way in which work arrives', () => {
       expect(['_603_', '_604_'].map(totalOf)).to.deep.equal([5, 6]);
     });
 
+    it('keeps the latecomers of two labs apart after a German Moodle shows names', async () => {
+      begin('Moodle with hidden names in German');
+      for (const [lab, latecomer] of [[1, KIM], [2, OTHER_KIM]] as const) {
+        await give({...upload(ADA, 9), lab}, {...upload(BEN, 9), lab});
+        await give({...upload(latecomer, lab), lab});
+        course.handIn(`shown-${lab}/Cleo Ash_${502 + 100 * lab}_assignsubmission_file`, 6);
+        await course.grade(lab, `shown-${lab}`);
+      }
+      expect(['_603_', '_704_'].map(totalOf)).to.deep.equal([1, 2]);
+    });
+
     it('splits participants whom an older kit has joined, and each keeps her marks', async () => {
       begin(HIDDEN);
       const update = misread(MOODLE_DOWNLOAD, entry =>
