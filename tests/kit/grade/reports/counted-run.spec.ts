@@ -199,6 +199,14 @@ describe('a lab on top of a broken one', () => {
       .to.include(`Lab 4 needs code that is not written yet: ${places[0]}.`);
   });
 
+  it('does not list a section of the paper as an unwritten function', () => {
+    const waiting = ['§5.3', 'Figure 2'].map(section => onOwn(BROAD, {
+      stoodIn: {...PASSED, verdict: 'not written', reason: `not written yet (${section})`},
+    }));
+    expect(studentPage(gradeOf([cured, ...waiting]), 'kit'))
+      .to.include('2 tests need a function that this page cannot name.');
+  });
+
   it('takes only the name of an unwritten function from the student\'s own run', () => {
     const stoodIn = {...PASSED, verdict: 'not written', reason: 'not written yet (§5)'} as const;
     const waiting = {...unwritten('takeCommitted() (skeleton/commit.ts:9)'), ...UNSAFE, stoodIn};

@@ -119,8 +119,11 @@ function withoutPlace(text: string): string {
 function unwrittenCard({scenarios}: LabGrade, pane: CodePane): Content {
   const waiting = scenarios.filter(({verdict}) => verdict === 'not written');
   if (waiting.length === 0) return NOTHING;
-  const items = [...groupedBy(waiting, ({reason = ''}) => reason)].map(([reason, tests]) => {
-    const missing = brief(reason.replace(/^not written yet:? ?/, ''), 300) || 'something';
+  // A run on stand-ins has only the test's section in place of the function.
+  const testsByFunction =
+    groupedBy(waiting, ({reason = ''}) => reason.replace(/^not written yet(: | \(.*)?/, ''));
+  const items = [...testsByFunction].map(([place, tests]) => {
+    const missing = brief(place, 300) || 'a function that this page cannot name';
     return html`<li>${countOf(tests.length, 'test needs', 'tests need')} ${
       pane.linkPlaces(missing)}.</li>`;
   });
