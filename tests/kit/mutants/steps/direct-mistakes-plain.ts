@@ -83,7 +83,7 @@ export const PLAIN_MISTAKES: readonly DirectMistake[] = [
     says: 'it must be still pending', why: 'Answers to an earlier round must not count',
   },
   {
-    lab: 6, file: 'reads.ts', test: 'direct-read-majority', harms: 'data',
+    lab: 6, file: 'reads.ts', test: 'direct-read-majority', harms: 'nothing',
     mistake: 'confirms a read with half of the servers',
     edits: [['2 * (followers + 1) <=', '2 * (followers + 1) <']],
     says: 'it must be still pending', why: 'The leader alone is 1 of 2 servers',
