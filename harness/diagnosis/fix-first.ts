@@ -44,6 +44,7 @@ import {suspectValues} from './values/suspect-values';
 const ALONE = 'The test ran no other function of yours.';
 const ALONE_WITH_VALUES = `${ALONE} Check the initial values that it uses too.`;
 const ALONE_IN_LAB = 'The test ran no other function of this lab, but it did run earlier code.';
+const STOPPED_HERE = 'Your code stopped in here. The cause may also be in other code that ran.';
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in other code that the test ran.';
 
 /** A function to fix, before its values in the reported failure are recorded. */
@@ -139,7 +140,10 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
   }
   const ofLab = ran.filter(({file}) => inquiry.isOfLab(file));
   const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;
-  return {remark: isAloneInLab ? ALONE_IN_LAB : ONLY_A_GUESS, ...named};
+  const {stack = []} = evidence.failing[0]!.parts;
+  const isOnStack = stack.some(frame => holderOf(frame, evidence.functions) === first);
+  const doubt = isOnStack && inquiry.search.isGraded !== true ? STOPPED_HERE : ONLY_A_GUESS;
+  return {remark: isAloneInLab ? ALONE_IN_LAB : doubt, ...named};
 }
 
 /** The grader tries no edits, so it always needs the whole ranking. */

@@ -10,11 +10,17 @@ import type {PlainTest} from './plain-test';
 import type {NotRun} from './report-ending';
 
 export function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
-  const lines = leftOutLines(notRun.filter(test => !test.needsNode), verboseCommand);
+  const others = notRun.filter(test => !test.needsNode && !test.isAfterLoop);
+  const lines = [...afterLoopLines(notRun), ...leftOutLines(others, verboseCommand)];
   const titles = notRun.filter(test => test.needsNode).map(({title}) => `  ${title}`);
   if (titles.length === 0) return lines;
   const remark = isCourseCopy() ? ', but graded as usual' : '';
   return [...lines, `Not run in a browser${remark}:`, ...titles];
+}
+
+function afterLoopLines(notRun: readonly NotRun[]): readonly string[] {
+  const count = notRun.filter(test => test.isAfterLoop).length;
+  return count === 0 ? [] : [`${counted(count, 'long test')} will run once the loop is fixed.`];
 }
 
 function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {

@@ -57,12 +57,14 @@ export interface ReportEnd {
   readonly nextLines?: readonly string[] | undefined;
 }
 
-/** A scenario that was left out, because three others ended in one loop or several took long. */
+/** A scenario that was left out, because others ended in a loop or several took long. */
 export interface NotRun extends LabName {
   readonly title: string;
   readonly points: number;
   /** The place of the loop, if there is one: 'receive (skeleton/framing.ts:40)'. */
   readonly loop?: string;
+  /** True for a long direct test after an endless loop. */
+  readonly isAfterLoop?: true;
   readonly needsNode?: true;
 }
 

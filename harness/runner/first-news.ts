@@ -29,7 +29,8 @@ export async function tellFirstNews(
   const lastFailures = (['failed', 'not written'] as const).flatMap(verdict =>
     [...rows, ...short, ...definitions].filter(test => before?.get(verdictKey(test)) === verdict));
   const direct = short.filter(({options}) => options.isUngraded);
-  const early = [...new Set([...lastFailures, ...direct, ...rows, ...short])];
+  const retried = lastFailures.flatMap(test => [...listShorterTests(test, direct), test]);
+  const early = [...new Set([...retried, ...direct, ...rows, ...short])];
   for (const [position, definition] of early.entries()) {
     const result = await run(definition);
     if (result.verdict !== 'failed') {
@@ -37,13 +38,22 @@ export async function tellFirstNews(
       continue;
     }
     // Last time's failure is named at once, because the student has just tried to fix it.
-    const further = lastFailures.includes(definition) ? [] : early.slice(position + 1);
+    const further = retried.includes(definition) ? [] : early.slice(position + 1);
     const resultsByTest = new Map([[definition, result]]);
     await runFurther(further, run, resultsByTest);
     report.news(worstFailure(definitions.flatMap(test => resultsByTest.get(test) ?? [])));
     return definition;
   }
   return undefined;
+}
+
+/** A long direct test waits for the short ones of its step, which show an endless loop at once. */
+function listShorterTests(
+  test: ScenarioDefinition, direct: readonly ScenarioDefinition[],
+): readonly ScenarioDefinition[] {
+  if (test.options.isLong !== true) return [];
+  return direct.filter(({lab, part, group, options}) =>
+    lab === test.lab && part === test.part && group === test.group && options.isLong !== true);
 }
 
 /** Stops after a direct test's failure, which is rarely outranked, and after a slow failure. */

@@ -60,7 +60,7 @@ export class RunExplainer {
   }
 
   private async withEarlierSteps(
-    ofStep: DefinitionsByResult, {failed, tests}: Omit<TestsAhead, 'run'>,
+    ofStep: DefinitionsByResult, {failed, tests}: Pick<TestsAhead, 'failed' | 'tests'>,
   ): Promise<DefinitionsByResult> {
     output.showProgress('Running the tests that explain the failure');
     this.ofEarlierSteps ??= await runEarlierSteps(failed, tests, this.tests.running);
@@ -86,13 +86,14 @@ export class RunExplainer {
 
 /** Returns undefined if the code does not load, or if test after test waits for the same loop. */
 async function runAhead(
-  {tests, failed, run}: TestsAhead,
+  {tests, failed, run, isSkipped}: TestsAhead,
 ): Promise<DefinitionsByResult | undefined> {
   if (failedToLoad((await run(failed)).shown)) return undefined;
   const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
   const loops = new RepeatedLoop();
   for (const test of tests.filter(testsOneFunctionOrObject)) {
     if (loops.placeIn(test.lab) !== undefined) return undefined;
+    if (isSkipped(test)) continue;
     const result = await run(test);
     loops.note(result);
     definitionsByResult.set(result, test);

@@ -11,6 +11,7 @@ import {output} from '../report/output';
 import type {NotRun} from '../report/report-ending';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {endedInCountedLoop} from '../scenario/loops';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RepeatedLoop} from '../scenario/repeated-loop';
@@ -32,6 +33,7 @@ export class Turns {
   private readonly ranAhead = new Set<ScenarioDefinition>();
   private slowFailures: SlowFailures | undefined;
   private mayLeaveOutLongTests = false;
+  private hasLooped = false;
   private testCount: number | undefined;
 
   constructor(readonly running: ResultOptions, private readonly options: TurnOptions = {}) {}
@@ -60,7 +62,9 @@ export class Turns {
       return this.runOnce(test);
     };
     const {plain, colour} = report.options;
-    const explained = await shown.explainEarly?.({plain, colour}, {tests: runnable, failed, run});
+    const isSkipped = (test: ScenarioDefinition): boolean => this.isSkippedAfterLoop(test);
+    const ahead = {tests: runnable, failed, run, isSkipped};
+    const explained = await shown.explainEarly?.({plain, colour}, ahead);
     if (explained === undefined) return;
     report.tellEarly(explained);
     if (shown.write === undefined) await output.flush();
@@ -81,8 +85,17 @@ export class Turns {
   private async leaveOut(definition: ScenarioDefinition): Promise<NotRun | undefined> {
     const loop = this.loops.placeIn(definition.lab);
     if (loop !== undefined) return {...describeScenario(definition), loop};
+    if (this.isSkippedAfterLoop(definition)) {
+      return {...describeScenario(definition), isAfterLoop: true};
+    }
     const isLeftOut = await this.slowFailures?.leavesOut(definition, this.running);
     return isLeftOut === true ? describeScenario(definition) : undefined;
+  }
+
+  /** With a long test's data, each turn of the same loop may be so slow that only a clock helps. */
+  private isSkippedAfterLoop(definition: ScenarioDefinition): boolean {
+    const {isLong = false} = definition.options;
+    return isLong && this.hasLooped && !this.resultsByTest.has(definition);
   }
 
   private noteFailure(definition: ScenarioDefinition, result: ScenarioResult): void {
@@ -101,6 +114,7 @@ export class Turns {
     const result = resultsByTest.get(definition) ??
       await (run?.(definition) ?? resultOf(definition, this.running));
     resultsByTest.set(definition, result);
+    this.hasLooped ||= endedInCountedLoop(result.shown);
     return result;
   }
 }

@@ -13,13 +13,12 @@ import {kitModules, path, root} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {howMany} from '../world/text-layout';
 import type {Scene} from './definition';
-import {REJECTED} from './fault-watch';
+import {DIRECT_BOX, REJECTED} from './fault-watch';
 import {folderOf, labNumbered} from './labs';
 import {scenario, section} from './language';
 import {registry} from './registry';
 import {announceWork} from './watched-test';
 
-const BOX = 'your code';
 /** A case that takes longer waits for a promise that never settles. */
 const CASE_MS_MAX = 120_000;
 const NEVER_ENDS: Mismatch = {name: 'a promise', actual: 'still pending', expected: 'settled'};
@@ -43,8 +42,11 @@ export function directTests(sourcesByName: Readonly<Record<string, string>>): vo
     const members = all.filter(({test}) => groupTitle(test) === group);
     section(members[0]!.source, group, () => {
       for (const found of members) {
-        const {name, needsSnapshots} = found.test;
-        const options = {name, points: 0, isUngraded: true, ...needsSnapshots && {needsSnapshots}};
+        const {name, needsSnapshots, work} = found.test;
+        const options = {
+          name, points: 0, isUngraded: true, isLong: work !== undefined,
+          ...needsSnapshots && {needsSnapshots},
+        };
         const body = (scene: Scene): Promise<void> => runAllCases(scene, found);
         registry.directFiles.set(body, path.join(root, 'tests', `${found.file}.ts`));
         scenario(found.test.title, options, body);
@@ -105,11 +107,11 @@ export async function runInBox(
       Object.assign(news, progress);
     },
   });
-  addBox('direct', BOX, [BOX]);
+  addBox('direct', DIRECT_BOX, [DIRECT_BOX]);
   const request: DirectRequest = {file, name, firstCase: news.passedCase + 1, tellsStory};
   let answer: DirectAnswer;
   try {
-    const call = world.call(BOX, 'direct test', request);
+    const call = world.call(DIRECT_BOX, 'direct test', request);
     const hasEnded = await world.run(caseMsMax, () => call.done);
     answer = hasEnded ? JSON.parse(call.value!) as DirectAnswer : {mismatch: NEVER_ENDS};
   } catch (error) {

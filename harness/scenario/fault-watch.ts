@@ -30,6 +30,9 @@ type Told = Exclude<FaultKind, 'not written' | 'kit'>;
 /** The rule of a file in which no code can run. */
 export const UNREADABLE: RuleId = 'files-can-be-read';
 
+/** The box in which a direct test runs. */
+export const DIRECT_BOX = 'your code';
+
 /** The box in which a student's unit tests run. */
 export const TEST_FILE = 'Your test file';
 
@@ -192,7 +195,8 @@ function ruleOf(box: BoxId, effect: Fault, fault: Told): Omit<Rule, 'id'> {
   if (threwWhileLoading(effect)) return THROW_WHILE_LOADING;
   if (effect.isOfLoading === true && isLoop(effect)) return LOOP_WHILE_LOADING;
   if (fault === 'throw' && CLIENT.test(box)) return THROW_OF_CLIENT;
-  return box === OBJECT ? OF_OBJECTS[fault] ?? RULES[fault] : RULES[fault];
+  const isObject = box === OBJECT || isLoop(effect) && box === DIRECT_BOX;
+  return isObject ? OF_OBJECTS[fault] ?? RULES[fault] : RULES[fault];
 }
 
 export class FaultWatch implements Observer {

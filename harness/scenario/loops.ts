@@ -37,6 +37,12 @@ export function endedInLoop(outcome: Outcome): boolean {
   return isLoop(lastEffect(outcome));
 }
 
+/** Whether the box or a direct test has stopped a loop by counting, and not by the clock. */
+export function endedInCountedLoop(outcome: Outcome): boolean {
+  if (outcome.failure?.parts.isCountedLoop === true) return true;
+  return endedInLoop(outcome) && !endedInTimeout(outcome);
+}
+
 /** Whether a run ended at a limit that takes seconds to reach. */
 export function waitedForLoop(outcome: Outcome): boolean {
   const effect = lastEffect(outcome);

@@ -51,7 +51,7 @@ export interface DirectHead {
   readonly needsSnapshots?: boolean;
   /** The virtual time that a case may take. The default is two minutes. */
   readonly caseMsMax?: number;
-  /** A large test names its size for the notice about slow tests: '12000 clients'. */
+  /** A long test names its size: '12000 clients'. It is skipped after an endless loop. */
   readonly work?: string;
 }
 

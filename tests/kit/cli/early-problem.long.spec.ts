@@ -1,5 +1,7 @@
 /** A step tells its first problem before its other tests run, and keeps it first to the end. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {endReport, openReport} from '../../../harness/report/console-report';
@@ -15,6 +17,7 @@ import {loadDiagnosis} from '../../../harness/scenario/diagnosis';
 import {findAllNamed} from '../../../harness/scenario/labs';
 import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
+import {COPYING_LOG, LOOP_LINE} from './copying-loop';
 import {copyOf, edit} from './run-flotilla';
 
 function prepare(folder: string, lab: string, options: TestOptions) {
@@ -53,6 +56,7 @@ async function runInTurns(folder: string, lab: string, options: TestOptions, row
     for (const test of tests) {
       const turn = await turns.take(test);
       if ('verdict' in turn) report.result(turn);
+      else report.notRun(turn);
     }
     await endReport(report, shown);
     return {early, text, late: text.slice(early.length), ranEarly, ran, tests};
@@ -144,4 +148,23 @@ describe('the early explanation of a step', () => {
       expect(text.split('\n').slice(-rows)).to.include(claim);
     });
   }
+});
+
+describe('an endless loop that copies an array', () => {
+  let mine: ReturnType<typeof copyOf>;
+  before(() => {
+    mine = copyOf('reference');
+    fs.writeFileSync(path.join(mine.path, 'log.ts'), COPYING_LOG);
+  });
+  after(() => mine.clean());
+
+  it('is reported at its line, and no long test waits for it', async () => {
+    const {text, ran, tests} = await runInTurns(mine.path, '1', {step: '4'});
+    const isLong = ({options}: ScenarioDefinition) => options.isLong;
+    expect(tests.filter(isLong)).to.have.lengthOf(2);
+    expect(ran.filter(isLong)).to.deep.equal([]);
+    expect(text).to.include('does not end').and.include(`log.ts:${LOOP_LINE}`);
+    expect(text).to.include('2 long tests will run once the loop is fixed.');
+    expect(text).to.not.match(/this server/);
+  });
 });

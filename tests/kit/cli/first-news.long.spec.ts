@@ -70,6 +70,19 @@ describe('the first news of a run', () => {
       .to.deep.equal(['Passes now: story', 'A test fails: search']);
   });
 
+  it('tries the short direct tests of a step before its long one that has failed', async () => {
+    const tests = ['short', 'long'].map(name => (
+      {...TESTS[2]!, name, options: {points: 0, isUngraded: true, isLong: name === 'long'}}
+    ));
+    const ran: string[] = [];
+    const report = new LabReport({...PLAIN, hasNews: true, write: () => undefined});
+    await tellFirstNews(tests, ({name}) => {
+      ran.push(name);
+      return Promise.resolve(failed({kind: 'contract', rule: 'finishes-each-input', claim: ''}));
+    }, {report, before: new Map([['5 long', 'failed']])});
+    expect(ran).to.deep.equal(['short']);
+  });
+
   it('is not looked for once a save has overtaken the run', async () => {
     const signal = AbortSignal.abort('saved again');
     const options = {subject: findSubject('reference'), host: new InProcessHost()};
