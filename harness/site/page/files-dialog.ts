@@ -54,9 +54,7 @@ export class FilesDialog {
   private newFileForm(): HTMLElement {
     const input = makeTag('input', {placeholder: 'tools.ts', required: true, translate: false});
     input.oninput = () => {
-      const names = [...Object.keys(this.work.texts), input.value.trim()];
-      const reason = whyNameIsUngraded(input.value.trim(), this.site.gradedNames) ??
-        whyRefused(names.map(name => ({name, bytes: 0})));
+      const reason = this.whyNotNew(input.value.trim());
       input.setCustomValidity(reason === undefined ? '' : `Choose another name: ${reason}.`);
     };
     const onsubmit = (event: Event): void => {
@@ -65,6 +63,13 @@ export class FilesDialog {
     };
     return makeTag('form', {className: 'row', onsubmit},
       makeTag('label', {}, 'New file ', input), makeTag('button', {}, 'Add'));
+  }
+
+  private whyNotNew(newName: string): string | undefined {
+    const names = Object.keys(this.work.texts);
+    if (names.includes(newName)) return `you already have a file named ${newName}`;
+    return whyNameIsUngraded(newName, this.site.gradedNames) ??
+      whyRefused([...names, newName].map(name => ({name, bytes: 0})));
   }
 
   private resetButton(): HTMLElement | '' {

@@ -53,6 +53,17 @@ describe('the search of a site on the disk', () => {
     expect(await page.inputValue('#search-words')).to.equal('lease');
   });
 
+  it('follows an Enter that comes while it loads', async () => {
+    await page.goto(`${top}kit.html`);
+    await page.evaluate(`{
+      document.getElementById('search-open').click();
+      const field = document.getElementById('search-words');
+      field.value = 'count the votes and lead';
+      field.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter', bubbles: true}));
+    }`);
+    await page.waitForURL(`${top}labs.html#lab-5/4`);
+  });
+
   it('names the word that it has used', async () => {
     await page.goto(`${top}kit.html`);
     await page.keyboard.type('/epoch');

@@ -34,8 +34,12 @@ export function testChoiceOfWay(visit: Visit): void {
     await student.sees('#way-note', /short way: (\d+) of \1 steps left, about \d+ lines/);
     await student.openLab('lab-1/4');
     expect(await page.getAttribute('#next-step', 'href')).to.equal('#lab-3/start');
-    await student.openLab('lab-2/2');
-    await student.sees('#way-note', 'leaves this for later');
+    for (const skipped of ['lab-1/end', 'lab-2/2']) {
+      await student.openLab(skipped);
+      await student.sees('#way-note', 'leaves this for later');
+      expect(await page.getAttribute('#next-step', 'href'))
+        .to.equal(await page.getAttribute('#way-note a', 'href'));
+    }
     await student.openLab('lab-3/start');
     expect(await page.getAttribute('#previous-step', 'href')).to.equal('#lab-1/4');
     await student.press(/steps left/);
@@ -80,6 +84,8 @@ export function testWorkOnWay(visit: Visit): void {
     await student.openZip(zipSolution('6.3'));
     await student.sees('#verdict.passed', '1 postponed');
     await student.sees('#card', 'needs lab 2');
+    await student.sees('#card', /You have [\d.]*[1-9][\d.]* of \d+ points in lab 3/);
+    await student.sees('#progress', /steps left\s[\d.]*[1-9][\d.]* points/);
     expect(await student.page.textContent('#card')).not.to.match(/All \d+ tests/);
     await student.sees('#step-bar [href="#lab-3/6"].done', '');
     await student.press('Full order');

@@ -125,7 +125,7 @@ function testAddresses(shared: Shared) {
 
   it('that the map leads to', async () => {
     const student = await shared.visit('light/labs.html');
-    await student.press(/^\d+ steps left$/);
+    await student.press(/^\d+ steps left/);
     expect(await violationsOf(student.page)).to.deep.equal([]);
     await student.page.getByRole('link', {name: 'Count the votes and lead'}).click();
     await student.sees('.cm-activeLine', 'todo(5, \'receiveRequestVoteResults\'');

@@ -67,11 +67,21 @@ function addDialog(): void {
     if (target === dialog) dialog.close();
   };
   dialog.onkeydown = event => {
+    if (isForInputMethod(event)) return;
+    const isLoading = field.oninput === null;
+    if (event.key === 'Enter' && event.target === field && isLoading) void followFirstHit(field);
     // Escape would first empty the field.
-    if (event.key !== 'Escape' || isForInputMethod(event)) return;
+    if (event.key !== 'Escape') return;
     event.preventDefault();
     dialog.close();
   };
+}
+
+/** Waits for the search, and does nothing if the visitor has typed on or left meanwhile. */
+async function followFirstHit(field: HTMLInputElement): Promise<void> {
+  const query = field.value;
+  await loadSearch();
+  if (field.value === query) document.querySelector<HTMLElement>('#search[open] li a')?.click();
 }
 
 async function loadSearch(): Promise<void> {

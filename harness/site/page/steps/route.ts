@@ -6,6 +6,7 @@
 import {nextOf} from '../../../progress/next';
 import type {Next} from '../../../progress/next';
 import type {Standing} from '../../../progress/standing';
+import {isShortWayFinished} from '../../../progress/way-progress';
 import {LAST_LAB_OF_SHORT_WAY, isOnShortWay, isSkippedStep} from '../../../progress/ways';
 import type {WayName} from '../../../progress/ways';
 import {RUN_MY_CODE_LINK} from '../player/own-code-address';
@@ -31,7 +32,7 @@ export function isSkippedScreen({unit, name, step}: Screen, way: WayName): boole
   return isSkippedStep(unit, shownStep?.number ?? 0, way);
 }
 
-/** A learner who has opened a skipped screen goes on from there in the full order. */
+/** A skipped screen has its neighbours in the full order. */
 export function listRoute({screens, current, way}: Position): readonly Screen[] {
   if (isSkippedScreen(current, way)) return screens;
   return screens.filter(screen => !isSkippedScreen(screen, way));
@@ -51,10 +52,15 @@ export function linkBack(position: Position): Link | undefined {
   return linkToNeighbour(position, -1);
 }
 
-/** The later labs build on the steps that the short way has skipped, so those come first. */
+/**
+ * A skipped screen leads back to the short way until that is finished. The later labs build on the
+ * steps that it has skipped, so those come next.
+ */
 export function linkOn(position: Position, standings: readonly Standing[]): Link | undefined {
-  if (position.way === 'short' && isLastStepOfShortWay(position.current)) return RUN_MY_CODE;
-  const next = isBeforeLaterLabs(position) ? nextOf(standings, position.way) : undefined;
+  const {current, way} = position;
+  if (way === 'short' && isLastStepOfShortWay(current)) return RUN_MY_CODE;
+  const hasLeftWay = isSkippedScreen(current, way) && !isShortWayFinished(standings);
+  const next = hasLeftWay || isBeforeLaterLabs(position) ? nextOf(standings, way) : undefined;
   const isEarlier = next !== undefined && next.standing.unit.lab.number <= LAST_LAB_OF_SHORT_WAY;
   return isEarlier ? linkToStep(next, position.screens) : linkToNeighbour(position, 1);
 }

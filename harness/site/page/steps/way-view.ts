@@ -4,6 +4,7 @@
  * Read next: ../way-choice.ts; route.ts; ../../../progress/way-progress.ts.
  */
 import {nextOf} from '../../../progress/next';
+import {sumPoints} from '../../../progress/standing';
 import {
   describeWayLeft, isShortWayFinished, measureShortWay,
 } from '../../../progress/way-progress';
@@ -30,9 +31,10 @@ export function drawLink({href, label}: Link, className = ''): HTMLElement {
   return makeTag('a', {href, className, onclick: closeDialog}, label);
 }
 
+/** Two lines fit a narrow header. */
 export function describeStepsLeft({standings}: CourseState): string {
   const {stepsLeft} = measureShortWay(standings);
-  return `${counted(stepsLeft, 'step')} left`;
+  return `${counted(stepsLeft, 'step')} left\n${counted(sumPoints(standings), 'point')}`;
 }
 
 /** The switch in the header. */
