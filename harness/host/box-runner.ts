@@ -77,7 +77,7 @@ export class BoxRunner implements LoadingBox {
   readonly limit = new WorkLimit(exceeded => this.stopAtLimit(loopFault(exceeded, this.spec)));
   environment: readonly unknown[] = [];
   private guest: Guest | undefined;
-  private effects: Effect[] = [];
+  effects: Effect[] = [];
   /** Those that count. */
   private effectCount = 0;
   private armedAtMs: number | null = null;

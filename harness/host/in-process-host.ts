@@ -70,6 +70,11 @@ export class InProcessHost implements WatchedHost {
     this.boxes.delete(box);
   }
 
+  /** Counts the effects that a box has had in its running input. */
+  countEffects(box: number): number {
+    return this.boxes.get(box)?.effects.length ?? 0;
+  }
+
   /** @throws Error if nothing notes what runs. */
   whatRan(): Promise<WhatRan> {
     const {reach} = this.options;

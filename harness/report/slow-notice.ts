@@ -14,6 +14,7 @@ const SHARE_MIN = 0.25;
 const SECOND_LINE_SHARE_MIN = 0.15;
 /** The notice comes after about five seconds, so this many events took under 1 ms each. */
 const MANY_EVENTS = 5_000;
+const STILL_RUNNING = 'This test is slow, and is still running';
 
 export interface TimedPlace {
   readonly functionName: string;
@@ -31,7 +32,7 @@ export interface SlowTest extends Pick<WatchedTest, 'title' | 'runCount' | 'work
 }
 
 export function describeSlowTest(test: SlowTest): readonly string[] {
-  const lines = [`This test is slow, and is still running: ${test.title}`];
+  const lines = [`${STILL_RUNNING}: ${test.title}`];
   if (test.runCount !== undefined) lines.push(describeAskedWork(test, test.runCount));
   if (test.slowest === undefined) return lines;
   const {functionName, place, isExact} = test.slowest;
@@ -41,6 +42,11 @@ export function describeSlowTest(test: SlowTest): readonly string[] {
   // Quick code takes long too, if it is called often enough.
   if (test.inputCount >= MANY_EVENTS) return lines;
   return [...lines, 'Does that code copy, search, sort or serialize all its data each time?'];
+}
+
+/** Rewords a notice for a test that has been stopped since. */
+export function describeStoppedTest(notice: readonly string[]): readonly string[] {
+  return notice.map(line => line.replace(STILL_RUNNING, 'This test was slow, and did not finish'));
 }
 
 function describeAskedWork({work, inputCount}: SlowTest, runCount: number): string {

@@ -120,7 +120,8 @@ export type Answer =
   | {readonly kind: 'output'; readonly text: string}
   /** The tests that are about to run, in the order of their files. */
   | {readonly kind: 'plan'; readonly tests: readonly PlannedTest[]}
-  | {readonly kind: 'verdict'; readonly test: TestVerdict}
+  /** A failure has a card for the case that the run is stopped before `problems`. */
+  | {readonly kind: 'verdict'; readonly test: TestVerdict; readonly problem?: ProblemCard}
   /** The first problem, before the search for its suspects. `problems` follows. */
   | {readonly kind: 'explanation'; readonly problem: ProblemCard; readonly picture: Picture}
   | {readonly kind: 'problems'; readonly problems: readonly ProblemCard[]}

@@ -73,7 +73,7 @@ export function toldResult({short, problems}: ExplainedProblems): ScenarioResult
   return short?.result ?? problems[0]!.failures[0];
 }
 
-function describeFailure(
+export function describeFailure(
   {title, shown}: ScenarioResult, testCount: number, read: CodeReader,
 ): ProblemCard {
   const {parts, token} = shown.failure!;

@@ -15,6 +15,8 @@ const STATEMENTS_PER_INPUT_MAX = 5_000;
 export interface LoggedStatement {
   readonly file: string;
   readonly ran: RanStatement;
+  /** Its input had this many effects before it began. */
+  readonly effectsBefore: number;
 }
 
 type OpenStatement = ReturnType<ValueRecorder['begin']>;
@@ -23,6 +25,8 @@ export class StatementLog {
   private readonly recorders: ValueRecorder[] = [];
   private readonly statementsByInput = new WeakMap<Input, LoggedStatement[]>();
   private current: LoggedStatement[] | undefined;
+
+  constructor(private readonly countEffects: () => number) {}
 
   patchesFor(sources: readonly ModuleSource[]): readonly Patch[] {
     return sources.flatMap(source => {
@@ -59,7 +63,8 @@ export class StatementLog {
         if (this.current?.length === STATEMENTS_PER_INPUT_MAX) this.pause();
         if (this.current === undefined) return undefined;
         const open = recorder.begin(number);
-        this.current.push({file: source.shownAs, ran: open.ran});
+        const effectsBefore = this.countEffects();
+        this.current.push({file: source.shownAs, ran: open.ran, effectsBefore});
         return open;
       },
       see: (number: number, value: unknown): unknown =>

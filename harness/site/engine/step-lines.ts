@@ -11,10 +11,10 @@ import type {Guard} from '../../host/watchdog';
 import {TimelineRecorder} from '../../picture/timeline-recorder';
 import {readReplay, replayedScenario} from '../../runner/replayed-run';
 import {sparedBy} from '../../runner/token-run';
-import {runSeed} from '../../scenario/run';
 import type {Subject} from '../../scenario/subject';
 import type {Trace} from '../../world/trace';
 import type {World} from '../../world/world';
+import {readStory, runToShow} from './direct-calls';
 import {findEvent} from './event-address';
 import type {EventAddress} from './event-address';
 import type {CodePlace} from '../../report/failure-card';
@@ -44,27 +44,54 @@ export async function findStepLines(
   const definition = replayedScenario(replay, subject);
   const times = new Set(addresses.map(address => address.atMs));
   const worlds: World[] = [];
-  const log = new StatementLog();
-  const host = new InProcessHost({
+  const isDirect = definition.options.isUngraded === true;
+  let runningBox = 0;
+  const log = new StatementLog(() => host.countEffects(runningBox));
+  const host: InProcessHost = new InProcessHost({
     watchdog,
-    beforeInput: ({input}) => {
-      if (worlds.some(world => times.has(world.nowMs))) log.record(input);
+    beforeInput: ({box, input}) => {
+      runningBox = box;
+      if (isDirect || worlds.some(world => times.has(world.nowMs))) log.record(input);
       else log.pause();
     },
   });
   try {
     const [first, ...others] = log.patchesFor(ownSources(subject, definition.lab));
     host.patch(first, ...others);
-    const {trace} = await runSeed(definition, {
+    const {trace} = await runToShow(definition, {
       ...sparedBy(replay.token, definition), subject, host,
       seed: replay.token.seed,
       wholeTrace: true,
       prepare: world => worlds.push(world),
     });
-    return collectSteps(trace, addresses, log).map(listLines);
+    return (isDirect ? collectCalls : collectSteps)(trace, addresses, log).map(listLines);
   } finally {
     await host.close();
   }
+}
+
+/** A statement belongs to the last call that the direct test had announced by then. */
+function collectCalls(
+  trace: Trace, addresses: readonly EventAddress[], log: StatementLog,
+): readonly RecordedStep[] {
+  const statementsByCall: LoggedStatement[][] = [];
+  let ofInput: readonly LoggedStatement[] = [];
+  let effectCount = 0;
+  let call = 0;
+  for (const step of trace.steps) {
+    if (step.kind === 'input') {
+      ofInput = log.ranIn(step.input);
+      effectCount = 0;
+    } else if (step.kind === 'effect') {
+      effectCount++;
+      call = readStory(step)?.steps.length ?? call;
+    } else {
+      continue;
+    }
+    statementsByCall[call] ??= [];
+    statementsByCall[call]!.push(...ofInput.filter(ran => ran.effectsBefore === effectCount));
+  }
+  return addresses.map(({position}) => ({statements: statementsByCall[position] ?? []}));
 }
 
 function collectSteps(

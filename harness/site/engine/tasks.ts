@@ -29,6 +29,7 @@ import {sparedBy} from '../../runner/token-run';
 import {Turns} from '../../runner/turns';
 import {canRunHere, hasServers} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
+import {DIRECT_BOX} from '../../scenario/fault-watch';
 import {findAllNamed} from '../../scenario/labs';
 import {failedToLoad} from '../../scenario/outcome';
 import type {ScenarioResult} from '../../scenario/outcome';
@@ -41,9 +42,10 @@ import {WrongUse} from '../../system/wrong-use';
 import {traceCutAtMs} from '../../world/trace';
 import {PrintingHost} from './console/printing-host';
 import {runFile} from './console/run-file';
+import {runToShow, timelineOfCalls} from './direct-calls';
 import {ROOT, image} from './kit-image';
 import type {Done, Picture, TestTask, TestVerdict, WorkerRequest} from './messages';
-import {describeLoadError, describeProblems, toldResult} from './problem-cards';
+import {describeFailure, describeLoadError, describeProblems, toldResult} from './problem-cards';
 import {sampleSlowTests} from './slow-tests';
 import {findStepLines} from './step-lines';
 import {output} from './worker-output';
@@ -104,7 +106,7 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
       .sendPrints(() => resultOf(definition, setup.running), tests.length);
     signal.throwIfAborted();
     waiting.delete(definition);
-    output.send({kind: 'verdict', test: verdictOf(definition, result)});
+    sendVerdict(verdictOf(definition, result), task.isUnreported ? undefined : result, setup);
     return result;
   };
   let explained: ExplainedProblems | undefined;
@@ -172,6 +174,15 @@ async function planTests(
     output.send({kind: 'verdict', test: {...verdictOf(definition), isPostponed: true, neededLab}});
   }
   return {tests: asked.filter(test => !postponed.has(test)), postponed: [...postponed.values()]};
+}
+
+/** A failure comes with a plain card, because the run may be stopped before it is explained. */
+function sendVerdict(
+  verdict: TestVerdict, result: ScenarioResult | undefined, {shown: {readCode}}: RunSetup,
+): void {
+  const hasCard = result?.verdict === 'failed' && !failedToLoad(result.shown);
+  const problem = hasCard ? describeFailure(result, 1, readCode!) : undefined;
+  output.send({kind: 'verdict', test: verdict, ...problem && {problem}});
 }
 
 function sendEarlyExplanation(setup: RunSetup): RunSetup['shown']['explainEarly'] {
@@ -259,11 +270,15 @@ function sendPicture(run: DrawnRun): void {
 }
 
 function drawPicture({result, trace, token = seedToken(result)}: DrawnRun): Picture {
+  const {title, shown: {failure}} = result;
+  const claim = failure?.parts.claim;
   const whole = timelineOfResult(result, trace);
+  if (whole.boxes.some(({name}) => name === DIRECT_BOX)) {
+    return {title, claim, token, runs: [{timeline: timelineOfCalls(whole, trace)}]};
+  }
   const timeline = timelineEnd(whole, DRAWN_EVENTS_MAX, whole.failedEvent ?? Infinity);
-  const claim = result.shown.failure?.parts.claim;
   const cutAtMs = timeline.firstEvent > 0 ? timeline.events[0]!.atMs : traceCutAtMs(trace.steps);
-  return {title: result.title, claim, token, cutAtMs, runs: [{timeline}]};
+  return {title, claim, token, cutAtMs, runs: [{timeline}]};
 }
 
 function readReleasedReplay(text: string): ReturnType<typeof readReplay> {
@@ -294,7 +309,7 @@ function refuseUnwritten(result: ScenarioResult | undefined): void {
 async function repeatRun(text: string, {subject, host}: LiveOptions): Promise<DrawnRun> {
   const asked = readReleasedReplay(text);
   const definition = replayedScenario(asked, subject);
-  const {outcome, trace} = await runSeed(definition, {
+  const {outcome, trace} = await runToShow(definition, {
     ...sparedBy(asked.token, definition), subject, host, seed: asked.token.seed, wholeTrace: true,
   });
   return {result: resultOfRun(definition, outcome), trace, token: text};

@@ -80,6 +80,14 @@ class LabsPage implements Actions {
       if (this.console.ownsOpenFile) this.console.runOpenFile();
       else this.tests.runSoon(0);
     });
+    addEventListener('online', () => {
+      this.navigation.retry();
+      this.tests.retry();
+    });
+    // A browser does not notice every end of a network cut, so each run tries too.
+    this.runner.observe((_task, answer) => {
+      if (answer === undefined) this.navigation.retry();
+    });
     reportFailure(this.navigation.start());
     if (this.runner.hasCrashed) this.tests.pauseAfterCrash();
   }

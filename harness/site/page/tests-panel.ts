@@ -6,8 +6,9 @@
  * Read next: problems/result-cards.ts; report-view.ts; test-runner.ts.
  */
 import type {TypeErrorLine} from '../../report/report-ending';
+import {describeStoppedTest} from '../../report/slow-notice';
 import {counted} from '../../world/text-layout';
-import type {Answer, Done, Picture, TestVerdict} from '../engine/messages';
+import type {Answer, Done, Picture, PlannedTest, TestVerdict} from '../engine/messages';
 import type {ProblemCard} from '../engine/problem-cards';
 import {button, byId} from './elements';
 import {linkText} from './linked-text';
@@ -47,6 +48,9 @@ interface Run {
   readonly report: TerminalView;
   readonly verdicts: TestVerdict[];
   readonly typeErrors: readonly TypeErrorLine[];
+  /** These cards of failed tests are shown if the run is stopped. */
+  readonly failuresByName: Map<string, ProblemCard>;
+  plan: readonly PlannedTest[];
   problems: readonly ProblemCard[];
   picture?: Picture;
 }
@@ -57,6 +61,8 @@ export class TestsPanel {
   private current: Run | undefined;
   /** Only the newest timer may start a run. */
   private timer = 0;
+  private slowNotice: readonly string[] = [];
+  private isRefused = false;
 
   constructor(private readonly page: Page) {
     this.cards = new ResultCards(page, page.runView);
@@ -82,6 +88,11 @@ export class TestsPanel {
     this.timer = timer;
   }
 
+  /** Repeats a run that has ended without a result, as one does if its scripts cannot load. */
+  retry(): void {
+    if (this.isRefused) this.runSoon(0);
+  }
+
   private async run(): Promise<void> {
     const {timer, page} = this;
     const checked = page.types.findErrors(page.unit).catch(() => []);
@@ -104,14 +115,32 @@ export class TestsPanel {
 
   private stop(): void {
     this.timer = 0;
+    const run = this.current;
+    this.current = undefined;
     this.page.runner.stop(STOPPED);
-    this.showNoResult('Stopped', STOPPED);
+    this.showStopped(run, 'Stopped', STOPPED);
   }
 
   pauseAfterCrash(): void {
     this.timer = 0;
     this.outdate();
     this.showNoResult('Paused', CRASHED);
+  }
+
+  private showStopped(run: Run | undefined, verdict: string, reason: string): void {
+    const notice = describeStoppedTest(this.slowNotice);
+    run?.report.print(`\n${reason}`);
+    run?.report.draw();
+    if (run === undefined || run.failuresByName.size === 0) {
+      this.showSlowNotice(notice);
+      return this.showNoResult(verdict, reason);
+    }
+    this.showSlowNotice([`${reason} The card is about a test that had failed by then.`, ...notice]);
+    showVerdict(`Stopped: ${sumUpVerdicts(run.verdicts)}`, 'failed');
+    const failures = run.plan.flatMap(({name}) => run.failuresByName.get(name) ?? []);
+    const problems = failures.filter(({claim}, position) =>
+      position === failures.findIndex(other => other.claim === claim));
+    this.cards.showProblems({problems, typeErrors: run.typeErrors});
   }
 
   private showNoResult(verdict: string, reason: string): void {
@@ -121,6 +150,7 @@ export class TestsPanel {
 
   private outdate(): void {
     this.current = undefined;
+    this.isRefused = false;
     byId('report').className = 'outdated';
     this.showSlowNotice([]);
     this.cards.outdate();
@@ -131,7 +161,8 @@ export class TestsPanel {
   private start(typeErrors: readonly TypeErrorLine[]): void {
     const {page} = this;
     const report = new TerminalView(byId('report'), page);
-    const run: Run = {report, typeErrors, verdicts: [], problems: []};
+    const run: Run =
+      {report, typeErrors, plan: [], verdicts: [], failuresByName: new Map(), problems: []};
     this.outdate();
     this.current = run;
     page.runner.start({...this.scope, kind: 'test', lab: page.unit.word, typeErrors}, answer => {
@@ -143,10 +174,15 @@ export class TestsPanel {
     if (answer.kind === 'output') run.report.print(answer.text);
     if (answer.kind === 'slow') this.showSlowNotice(answer.lines);
     if (answer.kind === 'done') this.finish(run, answer);
-    if (answer.kind === 'plan') this.page.stepTests.plan(answer.tests);
+    if (answer.kind === 'plan') {
+      run.plan = answer.tests;
+      this.page.stepTests.plan(answer.tests);
+    }
     if (answer.kind === 'verdict') {
       this.page.stepTests.tick(answer.test);
       run.verdicts.push(answer.test);
+      if (answer.problem !== undefined) run.failuresByName.set(answer.test.name, answer.problem);
+      this.showSlowNotice([]);
       byId('activity').textContent = sumUpVerdicts(run.verdicts);
     }
     if (answer.kind === 'explanation') {
@@ -157,15 +193,14 @@ export class TestsPanel {
     if (answer.kind === 'problems') run.problems = answer.problems;
     if (answer.kind === 'picture') run.picture = answer.picture;
     if (answer.kind === 'refused') {
-      run.report.print(`\n${answer.reason}`);
-      run.report.draw();
-      this.showNoResult('No result', answer.reason);
+      this.isRefused = run.verdicts.length === 0;
+      this.showStopped(run, 'No result', answer.reason);
     }
   }
 
-  /** The notice stays if the run is stopped, because there is no other result then. */
   private showSlowNotice(lines: readonly string[]): void {
     const notice = byId('slow-notice');
+    this.slowNotice = lines;
     notice.hidden = lines.length === 0;
     notice.replaceChildren(...linkText(lines.join('\n'), this.page));
   }
@@ -181,9 +216,10 @@ export class TestsPanel {
     this.page.keepPassingStep(records);
     if (hasPassed) showVerdict(sum, 'passed');
     else showVerdict(sum, hasFailed ? 'failed' : 'open');
-    if (run.problems.length > 0) this.cards.showProblems(run);
-    else if (hasPassed) this.cards.show(passedCard(verdicts, this.drawWaysOn()), run.picture);
-    else this.cards.show(this.unfinishedCard(run));
+    if (run.problems.length > 0) return this.cards.showProblems(run);
+    if (!hasPassed) return this.cards.show(this.unfinishedCard(run));
+    const standing = this.page.progress.standing(this.page.unit);
+    this.cards.show(passedCard(verdicts, standing, this.drawWaysOn()), run.picture);
   }
 
   private unfinishedCard({verdicts, typeErrors}: Run): Card {

@@ -348,7 +348,7 @@ function testSlowCode(shared: Shared) {
     const notice = student.page.locator('#slow-notice');
     expect(await notice.textContent()).to.match(/is slow[^]*near skeleton\/warm-up\/vote.ts:\d+/);
     await student.press('Stop');
-    expect(await notice.isVisible()).to.equal(true);
+    expect(await notice.innerText()).to.include('did not finish').and.not.include('still running');
     await context.close();
   });
 

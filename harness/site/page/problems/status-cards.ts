@@ -3,11 +3,13 @@
  *
  * Read next: ../tests-panel.ts, which chooses among them.
  */
+import type {Standing} from '../../../progress/standing';
 import type {TypeErrorLine} from '../../../report/report-ending';
 import type {NotWrittenYet} from '../../../scenario/outcome';
 import {counted} from '../../../world/text-layout';
 import type {TestVerdict} from '../../engine/messages';
 import {makeTag, paragraph} from '../elements';
+import {describePoints} from '../steps/course-map';
 import {labelledText, labLink, placeButton, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
@@ -17,10 +19,15 @@ export function noteCard(heading: string, text: string, ...buttons: readonly HTM
   return {label: 'Result', tone: 'open', heading: [heading], body, buttons};
 }
 
-export function passedCard(tests: readonly TestVerdict[], buttons: readonly HTMLElement[]): Card {
+export function passedCard(
+  tests: readonly TestVerdict[], standing: Standing, buttons: readonly HTMLElement[],
+): Card {
   const passed = tests.filter(test => test.verdict === 'passed').length;
   const postponed = tests.filter(test => test.isPostponed);
   const body: HTMLElement[] = [];
+  if (standing.pointsMax > 0) {
+    body.push(paragraph(`You have ${describePoints([standing])} in lab ${standing.unit.id}.`));
+  }
   if (postponed.length > 0) body.push(paragraph(describePostponed(postponed)));
   if (passed + postponed.length < tests.length) {
     const others = counted(tests.length - passed - postponed.length, 'other test');

@@ -73,13 +73,14 @@ export class StepList {
 
   private createRow(event: RunEvent, step: number): HTMLElement {
     const [main, aside] = stepWords(event);
+    const hasTimes = this.events.at(-1)!.atMs > 0;
     const row = button('', () => this.onChoose(step), event.isBlamed ? 'blamed' : '');
     const cause = makeTag('span', {className: 'quiet'}, ...prose(aside && `· ${aside}`));
     row.append(
       makeTag('span', {className: 'quiet'}, String(step + 1)),
       makeTag('b', {translate: false}, event.box),
       makeTag('span', {}, ...prose(main), ' ', cause),
-      makeTag('span', {className: 'quiet'}, timeText(event.atMs)));
+      makeTag('span', {className: 'quiet'}, hasTimes ? timeText(event.atMs) : ''));
     row.onkeydown = press => {
       const move = MOVES_BY_KEY[press.key];
       if (move === undefined) return;

@@ -8,11 +8,12 @@
 import type {SiteUnit, StartData} from '../../site-data';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
-import {byId, closeDialog, reportFailure, showNotice} from '../elements';
+import {byId, closeDialog, paragraph, reportFailure, showNotice} from '../elements';
 import type {Actions, TestScope} from '../linked-text';
 import {layOutPanes, showPane} from '../panes';
 import type {ProgressPanel} from '../progress-panel';
 import {Reader} from '../reader';
+import type {LoadedPage} from '../reader';
 import type {SavedWork} from '../saved-work';
 import type {SiteStorage} from '../site-storage';
 import {splitPage} from './page-parts';
@@ -41,6 +42,7 @@ export class Navigation {
   private readonly places: Places;
   private readonly reader: Reader;
   private isReadingElective = false;
+  private isTextMissing = false;
 
   constructor(private readonly site: StartData, private readonly page: NavigatedPage) {
     this.screens = listScreens(site.units);
@@ -69,6 +71,11 @@ export class Navigation {
     location.hash = screen.address;
   }
 
+  /** Tries again to load a text that could not be fetched. */
+  retry(): void {
+    if (this.isTextMissing) reportFailure(this.follow());
+  }
+
   private async onNewAddress(): Promise<void> {
     closeDialog();
     showPane('text');
@@ -81,7 +88,14 @@ export class Navigation {
     const {place, anchor} = readAddress();
     const named = place === '' ? this.current : this.findScreen(place);
     if (named !== undefined && named !== this.current) this.enter(named);
-    const loaded = await this.reader.load(named?.unit.page ?? place);
+    this.isTextMissing = false;
+    let loaded: LoadedPage | undefined;
+    try {
+      loaded = await this.reader.load(named?.unit.page ?? place);
+    } catch (error) {
+      if (location.hash === hash) this.showMissingText(named?.title ?? place, error as Error);
+      return;
+    }
     if (location.hash !== hash) return;
     if (loaded === undefined) {
       showNotice(`This site has no page ${place}.`);
@@ -97,6 +111,11 @@ export class Navigation {
     // A step's own heading has become its title, and a div has taken over the id.
     const heading = byId('page').querySelector(`:not(div)${headingSelector(anchor)}`);
     heading?.scrollIntoView();
+  }
+
+  private showMissingText(title: string, {message}: Error): void {
+    this.isTextMissing = true;
+    this.reader.showScreen({title, body: paragraph(message)}, new Map());
   }
 
   private showText(wholePage: HTMLElement, anchor: string | undefined): void {

@@ -1,0 +1,120 @@
+/** A beginner's slips and mishaps in lab 1, as the site answers them. */
+import {expect} from 'chai';
+import type {Browser} from 'playwright-core';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {COPYING_LOG, LOOP_LINE} from '../../cli/copying-loop';
+import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
+import {builtSite} from '../built-site';
+import {SiteHost, Student} from '../site-visit';
+
+const LOG = readKitFile('reference/log.ts');
+const INTERNALS = /story|direct test|"file"|passedCase/;
+
+interface Shared {
+  host: SiteHost;
+  browser: Browser;
+  student: Student;
+}
+
+function withFirstLine(method: string, line: string): string {
+  return LOG.replace(new RegExp(`^ {2}${method}\\([^]*?\\{\\n`, 'm'), `$&${line}\n`);
+}
+
+describe('lab 1 on the site', () => {
+  const shared = {} as Shared;
+  before(async function open() {
+    if (!isThere) skipWithoutBrowser(this);
+    shared.host = await new SiteHost(await builtSite()).start();
+    shared.browser = await launch({servedBy: '127.0.0.1'});
+    const context = await shared.browser.newContext({viewport: {width: 1366, height: 768}});
+    shared.student = await Student.visit(context, `${shared.host.address}/untyped/labs.html`);
+  });
+  afterEach(() => expect(shared.student.errors).to.deep.equal([]));
+  after(async () => {
+    await shared.browser?.close();
+    shared.host?.close();
+  });
+
+  describe('after a network cut', () => testNetworkCut(shared));
+  describe('with a mistake', () => testMistakes(shared));
+  describe('with code that does not end', () => testEndlessCode(shared));
+});
+
+function testNetworkCut(shared: Shared): void {
+  it('shows no other step\'s text, and loads by itself once the network is back', async () => {
+    const {student, student: {page}} = shared;
+    await page.route(/scripts\/(library|labs)/, route => route.abort());
+    await student.verdict();
+    await page.context().setOffline(true);
+    await student.openLab('lab-1/2');
+    await student.sees('#page', 'did not load');
+    await student.sees('#card', 'No result');
+    await page.unrouteAll();
+    await page.context().setOffline(false);
+    await student.sees('#page', 'entryAt');
+    await student.sees('#card', 'is not written yet');
+  });
+}
+
+function testMistakes(shared: Shared): void {
+  it('has a direct test\'s calls in Steps, each with its own lines', async () => {
+    const {student, student: {page}} = shared;
+    await student.openLab('lab-1/2');
+    await student.paste(withFirstLine('entryAt', 'index++;'));
+    await student.sees('#problem-tab', 'Problem 1 of');
+    await page.click('#steps-tab');
+    await student.sees('#step-rows li:has([aria-current])', /entryAt\(.*Your code: entryAt/);
+    await student.sees('.ran', 'index++;');
+    await page.locator('#step-rows li > button', {hasText: 'append('}).first().click();
+    await student.sees('#step-rows .effects', 'Your code: append');
+    for (const row of await page.locator('#step-rows li > button').all()) {
+      await row.click();
+      expect(await page.innerText('#step-rows')).to.not.match(INTERNALS);
+    }
+    await page.click('#problem-tab');
+  });
+
+  it('has the calls of a direct test that passes too', async () => {
+    const {student, student: {page}} = shared;
+    await page.locator('#test-list .test', {hasText: 'append returns 1'}).dispatchEvent('click');
+    await student.sees('#step-rows li:has([aria-current])', /append\(.*Your code: append/);
+    await page.click('#problem-tab');
+  });
+
+  it('says that a new file\'s name is taken', async () => {
+    const {student, student: {page}} = shared;
+    await student.press('Files');
+    await page.getByLabel('New file').fill('log.ts');
+    expect(await page.evaluate('document.querySelector("dialog input:invalid").validationMessage'))
+      .to.equal('Choose another name: you already have a file named log.ts.');
+    await student.press('Close');
+  });
+}
+
+function testEndlessCode(shared: Shared): void {
+  it('names a loop that copies an array, and skips the long tests', async () => {
+    const {student} = shared;
+    await student.openLab('lab-1/4');
+    await student.paste(COPYING_LOG);
+    await student.sees('#verdict.failed', '2 skipped');
+    await student.sees('#card', `does not end (skeleton/log.ts:${LOOP_LINE})`);
+    expect(await student.page.innerText('#card')).to.not.match(/this server|a guess/);
+  });
+
+  it('keeps the card of a test that had failed before the run was stopped', async () => {
+    const {student, student: {page}} = shared;
+    const hanging = page.waitForEvent('console', line => line.text() === 'about to hang');
+    await student.paste(withFirstLine('appendEntries', `
+      if (entries.length < 10) throw new Error('too short');
+      if (entries.length > 100_000) {
+        (() => 0).constructor('return console')().log('about to hang');
+        /(a+)+\\1b/.test('a'.repeat(99));
+      }`));
+    await hanging;
+    await student.press('Stop');
+    await student.sees('#card h2', 'too short');
+    await student.sees('#card .primary', 'Go to appendEntries');
+    await student.sees('#slow-notice', 'You have stopped the tests.');
+    await student.sees('#verdict.failed', /^Stopped: .* failed/);
+  });
+}
