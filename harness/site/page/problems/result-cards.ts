@@ -19,7 +19,7 @@ import {syntaxCard, typeErrorNote} from './status-cards';
 export interface FoundProblems {
   readonly problems: readonly ProblemCard[];
   readonly typeErrors: readonly TypeErrorLine[];
-  /** This is the run of the first problem that has one. Code that does not load has none. */
+  /** This is the run of the first problem that has one. Stopped tests send no picture. */
   readonly picture?: Picture;
   /** True while the suspects and the other problems are still to come. */
   readonly isSearching?: boolean;
@@ -76,9 +76,10 @@ export class ResultCards {
     const {runView, pane} = this;
     const problem = problems[position]!;
     const hasRun = problem.brokenFile === undefined;
+    const isFirstRun = problem === problems.find(({brokenFile}) => !brokenFile);
     // After an edit, the token would bring back another run than the one that the card tells.
     if (this.isOutdated || !hasRun) runView.show(undefined);
-    else if (problem === problems.find(({brokenFile}) => !brokenFile)) runView.show(picture);
+    else if (isFirstRun && picture !== undefined) runView.show(picture);
     else runView.load(problem.token, () => pane.fit());
   }
 

@@ -77,6 +77,7 @@ export class RunView {
     this.show(undefined);
     this.request(token, picture => {
       this.show(picture);
+      this.exploreIfListed();
       onShown();
     });
   }

@@ -116,5 +116,7 @@ function testEndlessCode(shared: Shared): void {
     await student.sees('#card .primary', 'Go to appendEntries');
     await student.sees('#slow-notice', 'You have stopped the tests.');
     await student.sees('#verdict.failed', /^Stopped: .* failed/);
+    await page.click('#steps-tab');
+    await student.sees('#step-rows li:has([aria-current])', 'Your code: appendEntries');
   });
 }
