@@ -68,6 +68,20 @@ describe('marking in two tabs', () => {
     expect(errors).to.deep.equal([]);
   });
 
+  it('counts students in every figure, so a comment to one partner moves none', async () => {
+    const tab = await open('all.html#find=s10');
+    const figures = tab.locator('main > .lead, tr.figures, [aria-labelledby=points], ' +
+      '[aria-labelledby=labs], [aria-labelledby=term]');
+    const ofOneRow = await figures.allInnerTexts();
+    expect(String(ofOneRow)).to.include('Median of 5 students').and.include('5 scores');
+    expect(await tab.getByRole('row', {name: /Dan.*Eve/}).count()).to.equal(1);
+    colleague.add('Dan', COMMENT, {value: 'Well explained.'});
+    await refresh(tab);
+    await tab.getByRole('row', {name: /Dan.*Eve/}).waitFor({state: 'detached'});
+    expect(await figures.allInnerTexts()).to.deep.equal(ofOneRow);
+    colleague.add('Eve', COMMENT, {value: 'Well explained.'});
+  });
+
   it('keeps every figure of the class page fresh, and the view as it was', async () => {
     const readPage = (tab: Page): Promise<unknown> =>
       tab.evaluate('document.title + document.querySelector("main").innerText');

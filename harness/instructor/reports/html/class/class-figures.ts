@@ -14,6 +14,12 @@ export interface Bar {
   readonly count: number;
 }
 
+/** Each member of a group counts, because even a comment may split the group's row. */
+export function listStudentGrades(grades: readonly Grade[]): readonly Grade[] {
+  return grades.flatMap(({students, ...grade}) =>
+    students?.map(student => ({...grade, student})) ?? grade);
+}
+
 /** Of several students' points: nothing, so many equal steps between, everything. */
 export function barsOf(
   shares: readonly number[], steps: number,

@@ -11,7 +11,7 @@ import {countLabStates, countStudents, labStatesInWords} from '../../lab-states'
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, countOf, html, pointsText} from '../markup';
-import {barsOf, medianOf, shareOf, totalsOf} from './class-figures';
+import {barsOf, listStudentGrades, medianOf, shareOf, totalsOf} from './class-figures';
 import type {ClassScope} from './class-page';
 import {CHART_SCORES_MIN, histogram} from './histogram';
 import {countAffected, leadingMistakes} from './mistake-list';
@@ -88,7 +88,7 @@ function medianInWords(view: ClassView, scope: ClassScope): string {
 
 /** Returns the grades as if the term had only these labs. Those without points are left out. */
 function scoresIn(view: ClassView, scope: ClassScope): readonly Grade[] {
-  const grades = view.entries.map(({grade}) => grade);
+  const grades = listStudentGrades(view.entries.map(({grade}) => grade));
   if (scope.lab === undefined && scope.labs.length === view.labs.length) {
     return grades.filter(grade => settledPoints(grade) !== undefined);
   }

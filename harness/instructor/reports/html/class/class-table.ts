@@ -8,7 +8,7 @@
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../points/extras';
 import {earnedPoints, settledPoints} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
-import {labState} from '../../lab-states';
+import {countStudents, labState} from '../../lab-states';
 import type {MadeMistake} from '../../mistakes';
 import {linkTo, shortLabName} from '../class-view';
 import type {ClassView, Entry} from '../class-view';
@@ -22,7 +22,7 @@ import {flagsInLab, rowNotes, timeliness, whoInWords} from './row-notes';
 
 const NOT_GRADED = html`<td class="number quiet">–<span class="unseen"> not graded</span></td>`;
 const FIGURES = {
-  median: html`Median of the <span class="shown"></span> shown`,
+  median: html`Median of <span class="shown"></span>`,
   average: 'Average',
   full: 'With all points',
 };
@@ -42,6 +42,7 @@ export function classTable(view: ClassView, scope: ClassScope): Content {
   const words = lab === undefined ? ['Notes'] : ['Status', 'First problem, and notes'];
   const firstMistakes = findFirstMistakes(scope);
   const rows = sortRows(view.entries, lab).map(entry => html`<tr ${filterMarks(entry)}
+data-students="${countStudents([entry.grade])}"
 data-points="${pointsMarks(entry.grade, columns)}"><th scope="row">${linkTo(entry, {lab})}${
     whoInWords(entry)}</th>
 ${columns.map(column => pointsCell(entry.grade, column))}

@@ -57,9 +57,11 @@ function figureOf(name, graded) {
 }
 
 function tell(shown, isAll) {
-  const points = shown.map(row => JSON.parse(row.dataset.points));
+  const points = shown.flatMap(({dataset}) =>
+    Array(Number(dataset.students)).fill(JSON.parse(dataset.points)));
   const count = document.querySelector('.figures .shown');
-  if (count !== null) count.textContent = shown.length;
+  const noun = points.length === 1 ? ' student' : ' students';
+  if (count !== null) count.textContent = points.length + noun;
   heading.textContent = isAll ? title : 'Submissions shown';
   for (const line of figures) {
     line.hidden = isAll || shown.length === 0;

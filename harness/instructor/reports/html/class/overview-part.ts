@@ -9,7 +9,7 @@ import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, brief, html, pointsText} from '../markup';
 import {factList} from '../page';
-import {barsOf, labFigures, medianOf} from './class-figures';
+import {barsOf, labFigures, listStudentGrades, medianOf} from './class-figures';
 import type {LabFigures} from './class-figures';
 import {CHART_SCORES_MIN, histogram} from './histogram';
 import {termSection} from './term-part';
@@ -21,12 +21,12 @@ export function overviewPart(view: ClassView): Content {
 }
 
 function labsSection(grades: readonly Grade[]): Content {
-  const figures = labFigures(grades);
+  const figures = labFigures(listStudentGrades(grades));
   if (figures.length === 0) return NOTHING;
   return html`<section aria-labelledby="labs"><h2 id="labs">How each lab went</h2>
-<p class="quiet small">How many submissions have which share of the points, in per cent, after
+<p class="quiet small">How many students have which share of the points, in per cent, after
 lateness and adjustments. In a course, a lab that was due and not handed in counts as 0. Other labs
-without a grade are left out. A group has one score.</p>
+without a grade are left out.</p>
 <ul class="cards">${figures.map(labCard)}</ul></section>`;
 }
 

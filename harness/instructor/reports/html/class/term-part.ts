@@ -4,10 +4,10 @@
  * Promises: every average says of how many it is. A missed lab counts as 0.
  * Read next: class-page.ts.
  */
-import type {LabGrade} from '../../../points/grade';
+import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime, momentInWords} from '../../../points/lateness';
-import {countStudents, labStatesInWords} from '../../lab-states';
-import {averageOf, pointsInLab} from './class-figures';
+import {labStatesInWords} from '../../lab-states';
+import {averageOf, listStudentGrades, pointsInLab} from './class-figures';
 import {sectionsOf} from './class-filters';
 import type {ClassView, Entry, ViewedLab} from '../class-view';
 import {linkTo, submissionsInWords} from '../class-view';
@@ -17,21 +17,22 @@ import {scrolling} from '../page';
 
 export function termSection(view: ClassView): Content {
   const {entries, labs} = view;
+  const grades = listStudentGrades(entries.map(({grade}) => grade));
   return html`<section aria-labelledby="term"><h2 id="term">Over the semester</h2>
 ${scrolling('Each lab over the semester', html`<table><thead><tr><th scope="col">Lab</th>
 <th scope="col">Due</th><th scope="col">Students</th>
 <th scope="col" class="number">Average</th><th scope="col" class="number">Late</th>
 <th scope="col" class="number">Handed in again</th></tr></thead>
-<tbody>${labs.map(lab => labRow(lab, view))}</tbody></table>`)}
-${groupTable(view)}${againTable(entries)}${lateDays(entries)}</section>`;
+<tbody>${labs.map(lab => labRow(lab, grades, view))}</tbody></table>`)}
+${groupTable(grades, view)}${againTable(entries)}${lateDays(entries)}</section>`;
 }
 
-function labRow({lab, title, pointsMost, due}: ViewedLab, view: ClassView): Content {
-  const {entries, rows} = view;
-  const graded = gradesIn(lab, entries);
-  const grades = entries.map(({grade}) => grade);
+function labRow(
+  {lab, title, pointsMost, due}: ViewedLab, grades: readonly Grade[], {rows}: ClassView,
+): Content {
+  const graded = grades.flatMap(grade => grade.labs.find(one => one.lab === lab) ?? []);
   const points = pointsInLab(grades, lab);
-  const late = countStudents(grades.filter(grade => grade.late.some(one => one.lab === lab)));
+  const late = grades.filter(grade => grade.late.some(one => one.lab === lab)).length;
   const again = graded.filter(({handIns = []}) => handIns.length > 1);
   const gained = again.filter(one => gainOf(one) > 0).length;
   return html`<tr><th scope="row">Lab ${lab} · ${brief(title, 60)}</th>
@@ -43,29 +44,25 @@ function labRow({lab, title, pointsMost, due}: ViewedLab, view: ClassView): Cont
 <td class="number">${again.length}${gained === 0 ? '' : `, ${gained} with more points`}</td></tr>`;
 }
 
-function gradesIn(lab: number, entries: readonly Entry[]): readonly LabGrade[] {
-  return entries.flatMap(({grade}) => grade.labs.find(one => one.lab === lab) ?? []);
-}
-
 /** From the first hand-in to the one that counts. */
 function gainOf({points, handIns = []}: LabGrade): number {
   return points - (handIns[0]?.points ?? points);
 }
 
-function groupTable({entries, labs}: ClassView): Content {
-  const groups = [...new Set(entries.flatMap(({grade}) => sectionsOf(grade)))].sort();
+function groupTable(grades: readonly Grade[], {labs}: ClassView): Content {
+  const groups = [...new Set(grades.flatMap(sectionsOf))].sort();
   if (groups.length === 0) return NOTHING;
-  const cell = ({lab}: ViewedLab, members: readonly Entry[]): Content => {
-    const points = pointsInLab(members.map(({grade}) => grade), lab);
+  const cell = ({lab}: ViewedLab, members: readonly Grade[]): Content => {
+    const points = pointsInLab(members, lab);
     return html`<td class="number">${points.length === 0 ? '–' : pointsText(averageOf(points))}
 <div class="quiet small">of ${points.length}</div></td>`;
   };
   return html`<h3>By tutor group</h3><p class="quiet small">Average points, and of how many.</p>
 ${scrolling('Averages by tutor group', html`<table><thead><tr><th scope="col">Tutor group</th>
-<th scope="col" class="number">Submissions</th>${labs.map(({lab, name, pointsMost}) => (
+<th scope="col" class="number">Students</th>${labs.map(({lab, name, pointsMost}) => (
   html`<th scope="col" class="number">${lab} ${brief(name, 16)}<span class="quiet most"> of ${
     pointsText(pointsMost)}</span></th>`))}</tr></thead><tbody>${groups.map(group => {
-    const members = entries.filter(({grade}) => sectionsOf(grade).includes(group));
+    const members = grades.filter(grade => sectionsOf(grade).includes(group));
     return html`<tr><th scope="row">${group}</th><td class="number">${members.length}</td>${
       labs.map(lab => cell(lab, members))}</tr>`;
   })}</tbody></table>`)}`;

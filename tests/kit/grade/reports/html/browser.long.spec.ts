@@ -271,7 +271,7 @@ describe('the HTML report in a browser', () => {
       const cells = (n: number): Promise<readonly string[]> =>
         figures.nth(n).locator('th, td').allInnerTexts();
       expect((await cells(0)).slice(0, 3)).to.deep.equal(
-        ['Median of the 10 shown', pointsText(medianOf(totals)), pointsText(first!.median)]);
+        ['Median of 10 students', pointsText(medianOf(totals)), pointsText(first!.median)]);
       expect((await cells(1))[2]).to.equal(pointsText(first!.average));
       expect(await page.locator('#submissions').textContent()).to.equal('Submissions shown');
       const full = first!.points.filter(points => points >= first!.lab.pointsMost);

@@ -240,7 +240,7 @@ describe('the pages of a hostile class', () => {
   const ATTRIBUTES = new Set(['alt', 'aria-current', 'aria-hidden', 'aria-label', 'aria-labelledby',
     'autocomplete', 'charset', 'class', 'colspan', 'content', 'd', 'data-checksum', 'data-claim',
     'data-figure', 'data-find', 'data-group', 'data-lab', 'data-mistake', 'data-points',
-    'data-recording', 'data-size',
+    'data-recording', 'data-size', 'data-students',
     'data-states', 'height', 'hidden', 'href', 'http-equiv', 'id', 'lang', 'name', 'open', 'rel',
     'role', 'rx', 'scope', 'src', 'start', 'tabindex', 'translate', 'type', 'value', 'viewBox',
     'width', 'x', 'y']);
