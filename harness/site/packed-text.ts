@@ -1,60 +1,44 @@
 /**
  * Stores deflated text in a script, because many hosts do not compress.
  *
- * Two digits of base 91 hold 13 bits. That adds 23 % to the bytes, where base64 would add a third.
+ * The digits are those of Z85. They add a quarter to the bytes, where base64 would add a third.
  * Read next: packed-script.ts.
  */
 import {inflateSync} from 'fflate';
 
-/** The digits are the characters from # to ~, except the backslash. */
-const FIRST_CODE = 35;
-const BACKSLASH_CODE = 92;
-const BASE = 91;
-const BITS_PER_PAIR = 13;
-const BITS_PER_BYTE = 8;
+const DIGITS =
+  '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#';
+const BYTES_PER_WORD = 4;
+const DIGITS_PER_WORD = 5;
 
-/** Zeros fill up the last pair. Inflating ignores them. */
+/** Zeros fill up the last word. Inflating ignores them. */
 export function encodeDeflated(bytes: Uint8Array): string {
-  const codes = new Uint8Array(2 * Math.ceil(bytes.length * BITS_PER_BYTE / BITS_PER_PAIR));
-  let position = 0;
-  let bits = 0;
-  let bitCount = 0;
-  for (let index = 0; index < codes.length; index += 2) {
-    for (; bitCount < BITS_PER_PAIR; bitCount += BITS_PER_BYTE) {
-      bits |= (bytes[position++] ?? 0) << bitCount;
+  const wordCount = Math.ceil(bytes.length / BYTES_PER_WORD);
+  const words = new DataView(new ArrayBuffer(wordCount * BYTES_PER_WORD));
+  new Uint8Array(words.buffer).set(bytes);
+  const codes = new Uint8Array(wordCount * DIGITS_PER_WORD);
+  for (let index = 0; index < wordCount; index++) {
+    let word = words.getUint32(index * BYTES_PER_WORD);
+    for (let place = DIGITS_PER_WORD - 1; place >= 0; place--) {
+      codes[index * DIGITS_PER_WORD + place] = DIGITS.charCodeAt(word % DIGITS.length);
+      word = Math.floor(word / DIGITS.length);
     }
-    const pair = bits % (1 << BITS_PER_PAIR);
-    codes[index] = encodeDigit(pair % BASE);
-    codes[index + 1] = encodeDigit(Math.floor(pair / BASE));
-    bits >>= BITS_PER_PAIR;
-    bitCount -= BITS_PER_PAIR;
   }
   return new TextDecoder().decode(codes);
 }
 
 export function unpackText(packed: string): string {
-  const bytes = new Uint8Array(Math.floor(packed.length / 2 * BITS_PER_PAIR / BITS_PER_BYTE));
-  let position = 0;
-  let bits = 0;
-  let bitCount = 0;
-  for (let index = 0; index < packed.length; index += 2) {
-    const pair = readDigit(packed, index) + BASE * readDigit(packed, index + 1);
-    bits |= pair << bitCount;
-    for (bitCount += BITS_PER_PAIR; bitCount >= BITS_PER_BYTE; bitCount -= BITS_PER_BYTE) {
-      // The array keeps only the lowest byte.
-      bytes[position++] = bits;
-      bits >>= BITS_PER_BYTE;
+  const valuesByCode =
+    Int8Array.from({length: 128}, (_, code) => DIGITS.indexOf(String.fromCharCode(code)));
+  const wordCount = packed.length / DIGITS_PER_WORD;
+  const words = new DataView(new ArrayBuffer(wordCount * BYTES_PER_WORD));
+  for (let index = 0; index < wordCount; index++) {
+    let word = 0;
+    for (let place = 0; place < DIGITS_PER_WORD; place++) {
+      const code = packed.charCodeAt(index * DIGITS_PER_WORD + place);
+      word = word * DIGITS.length + valuesByCode[code]!;
     }
+    words.setUint32(index * BYTES_PER_WORD, word);
   }
-  return new TextDecoder().decode(inflateSync(bytes));
-}
-
-function encodeDigit(digit: number): number {
-  const code = FIRST_CODE + digit;
-  return code < BACKSLASH_CODE ? code : code + 1;
-}
-
-function readDigit(packed: string, index: number): number {
-  const code = packed.charCodeAt(index);
-  return (code < BACKSLASH_CODE ? code : code - 1) - FIRST_CODE;
+  return new TextDecoder().decode(inflateSync(new Uint8Array(words.buffer)));
 }
