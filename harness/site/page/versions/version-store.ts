@@ -58,7 +58,7 @@ export class VersionStore {
     const rescues = this.list().filter(({kind}) => kind === 'rescue');
     const repeated = rescues.filter(version => hasSameTexts(version, texts));
     const others = rescues.filter(version => !repeated.includes(version));
-    // Only the oldest one expires, so the versions of a backup push out none of this browser's.
+    // A backup may have brought many more versions. They expire one at a time, the oldest first.
     const expired = others.length < RESCUES_MAX ? [] : others.slice(-1);
     this.add({kind: 'rescue', title, texts, atMs: this.nextTimeMs()});
     for (const {key} of [...repeated, ...expired]) this.storage.free(key);
