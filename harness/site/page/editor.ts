@@ -27,6 +27,8 @@ import type {TypeService} from './type-service';
 export const SKELETON = 'skeleton/';
 
 const BASICS: Extension = [
+  // The browser sends the editor a Ctrl+Z that a dialog has no use for.
+  EditorView.domEventHandlers({beforeinput: () => document.querySelector('dialog[open]') !== null}),
   typescriptLanguage, syntaxHighlighting(classHighlighter), lineNumbers(), highlightActiveLine(),
   history(), indentOnInput(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
   keymap.of([

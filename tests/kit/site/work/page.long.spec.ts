@@ -83,6 +83,17 @@ function testSurvival(visit: Visit): void {
     expect(student.errors).to.deep.equal([]);
   });
 
+  it('Ctrl+Z in a dialog', async () => {
+    const student = await visit('light/labs.html#lab-1/2');
+    const {page} = student;
+    await student.paste('// my ');
+    await page.keyboard.type('log');
+    await student.press('Files');
+    await page.keyboard.press('ControlOrMeta+z');
+    await student.press('Close');
+    expect(await student.code()).to.equal('// my log');
+  });
+
   it('the step from 62d3b6ca to this release', async () => {
     const student = await visit('light/labs.html', `Object.assign(localStorage, ${RELEASED})`);
     await student.sees('.cm-content', '// second try');
