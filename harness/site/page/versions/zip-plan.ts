@@ -24,14 +24,14 @@ export function planZip(
 ): ZipPlan {
   const plan: ZipPlan = {arriving: [], conflicting: [], spared: []};
   for (const [name, zipped] of Object.entries(files)) {
+    if (untouched.includes(name)) continue;
     const current = browser.texts[name];
     const given = browser.given[name];
     if (current === undefined) {
       plan.arriving.push(name);
       continue;
     }
-    if (untouched.includes(name) || !hasWork(zipped, given)) continue;
-    if (isSameText(zipped, current)) continue;
+    if (!hasWork(zipped, given) || isSameText(zipped, current)) continue;
     if (!hasWork(current, given)) plan.arriving.push(name);
     else if (hasGivenCode(zipped, given) && !hasGivenCode(current, given)) plan.spared.push(name);
     else plan.conflicting.push(name);

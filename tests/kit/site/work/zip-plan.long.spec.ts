@@ -50,6 +50,12 @@ describe('a file of a zip', () => {
     expect(planLog((await unzipBackup(edited))!, SOLVED)).to.equal('conflicting');
   });
 
+  it('is passed over if it is the untouched skeleton of a lab that this site lacks', () => {
+    const files = {'log.ts': LOG, 'tools.ts': ''};
+    expect(planZip({files, untouched: ['log.ts']}, {texts: {}, given: {}}).arriving)
+      .to.deep.equal(['tools.ts']);
+  });
+
   for (const release of RELEASES) {
     const solution = unpacked(release, 'solution');
     it(`has no work if it is from the skeleton of ${release}`, () => {
