@@ -11,6 +11,7 @@ import path from 'node:path';
 import {withLinesIn} from '../../../harness/instructor/handout/full-comments';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {writeTestCommand} from '../../../harness/system/test-command';
 import {flotilla} from '../cli/run-flotilla';
 import {layOver} from '../mutants/lay-over';
 import {commandSamples} from './page-samples';
@@ -19,6 +20,7 @@ import {excerpt, expectShown, mutantNamed, readKit} from './sample-block';
 
 /** The planted mistake is in the reference, and no page may quote that. */
 const QUOTED_CODE = /^[ >]+\d* \|( |$)/;
+const STEP_COMMAND = /npx flotilla test (\S+) --step (\d+) --subject .*/;
 
 describe('what a command prints, as a page shows it', () => {
   for (const sample of commandSamples) {
@@ -29,7 +31,7 @@ describe('what a command prints, as a page shows it', () => {
         writeSubject(folder, sample);
         const {out, err} = flotilla([...sample.words, '--subject', folder]);
         expect(err).to.equal('');
-        const withoutCode = out.split('\n').filter(line => !QUOTED_CODE.test(line));
+        const withoutCode = withoutSubject(out).split('\n').filter(line => !QUOTED_CODE.test(line));
         const lines = excerpt(withoutCode, sample.shown).join('\n');
         const inPlace = withLinesIn(lines, file => readKit('skeleton', file));
         expectShown(sample.page, sample.behind, inPlace.split('\n'));
@@ -39,6 +41,12 @@ describe('what a command prints, as a page shows it', () => {
     });
   }
 });
+
+/** A student's copy tests its own skeleton, so a step's command names no folder there. */
+function withoutSubject(report: string): string {
+  return report.replace(STEP_COMMAND, (_, word: string, step: string) =>
+    writeTestCommand({words: [word], step: Number(step)}));
+}
 
 /** The reference, as a student has it who has made a mistake. */
 function writeSubject(folder: string, {mutant: id, page}: CommandSample): void {

@@ -31,6 +31,6 @@ export const commandSamples: readonly CommandSample[] = [
   {
     page: 'HANDOUT.md', behind: /^```text\n(?=Suspects)/m,
     words: ['test', 'commit'], mutant: 'R9-counts-old-terms',
-    shown: [['Suspects', 'earlier']],
+    shown: [['Suspects', 'npm test']],
   },
 ];
