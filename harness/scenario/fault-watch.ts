@@ -49,8 +49,8 @@ interface Rule {
 const UNFINISHED_INPUT: Rule = {
   id: 'finishes-each-input',
   rule: 'every call must return',
-  why: 'While it runs, this server hears nothing: no heartbeat, no vote, no client. The loop ' +
-    'is in the innermost function below, or in one that calls it.',
+  why: 'None of your other code can run until this call returns. The loop is in the innermost ' +
+    'function below, or in one that calls it.',
 };
 
 const WHY_TIMED = 'The kit counts loops and calls, but it cannot count work inside a built-in ' +
