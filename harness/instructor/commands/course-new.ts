@@ -197,7 +197,7 @@ function notesOnCopiedPages(folder: string): readonly string[] {
 
 function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): string[] {
   if (file === undefined) {
-    return !isNextYear ? [] : ['It has the old course\'s rules and tests, and a new secret. ' +
+    return !isNextYear ? [] : ['It has the old course\'s policy and tests, and a new secret. ' +
       'Dates, students, gradebook columns, unlocked labs and hunts were not copied.'];
   }
   const policy = readPolicy(file, allLabs());
