@@ -102,6 +102,7 @@ lab(11, 'shards', () => {
 
     scenario('a mover stands still, and goes on when its shard has moved twice', {
       points: 0.3, name: 'stands-still', shards: 'G1', movers: 2, cases: 6,
+      about: ['next-before-moves'],
     }, async ({shards, seed}) => {
       await shards.command(0, append('a'));
       const late = shards.beginMove('M1', {0: 'G2'});

@@ -34,8 +34,8 @@ function hasValues({values}: LedgerShard): boolean {
 export class MoverRules {
   constructor(private readonly ledger: Ledger, private readonly isChecked = EVERY_RULE) {}
 
-  /** A mover asks a group for something. */
-  asks(mover: BoxId, group: BoxId, asked: Question): void {
+  /** A mover asks a group for something. `wanted` has the numbers of its own configurations. */
+  asks(mover: BoxId, group: BoxId, asked: Question, wanted: readonly number[] = []): void {
     if (asked.type !== 'Freeze' && asked.type !== 'Install' && asked.type !== 'Drop') return;
     const {current, next} = this.ledger.configurations;
     const {number} = asked;
@@ -45,9 +45,13 @@ export class MoverRules {
     // A mover that is late does no harm: every group knows by the number that it is.
     if (number <= current.number) return;
     const stopsService = asked.type === 'Freeze' && group === current.shards[asked.shard];
-    if (next?.number !== number) {
+    // A mover's own number may strand the shard, which shows only if the run goes on.
+    const isOwn = next !== null && wanted.includes(number);
+    if (next === null ||
+        number !== next.number && (!isOwn || this.isChecked('next-before-moves', 'own number'))) {
       this.refuse({
         rule: 'next-before-moves', ...next === null && stopsService && {form: 'unannounced'},
+        ...isOwn && {form: 'own number'},
         claim: `${mover} asks ${group} to ${verb} ${name} for configuration ${number}, which is ` +
           'not known as the next one — it must first be stored in the register as next',
         why: 'If this mover crashes now, nobody knows what it was doing.',
@@ -61,7 +65,7 @@ export class MoverRules {
       if (!this.isChecked('right-group-is-asked', form)) return;
       this.refuse({
         rule: 'right-group-is-asked', form,
-        claim: `${mover} asks ${group} to ${verb} ${name} — in configuration ${number} it ` +
+        claim: `${mover} asks ${group} to ${verb} ${name} — in configuration ${next.number} it ` +
           (from === to ? `stays where it is, at ${from}` : `goes from ${from} to ${to}`),
         why: 'Each shard that changes its group is frozen and dropped by the old one, and ' +
           'installed by the new one. All others go on being served.',

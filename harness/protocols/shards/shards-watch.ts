@@ -86,7 +86,7 @@ export class ShardsWatch implements Observer {
       if (received !== undefined) this.answered(box, received, message as Answered);
     } else if (message.type === 'Do') {
       if (!this.isByHand && this.judgesCommands) this.clients.asks(box, message);
-    } else this.movers.asks(box, effect.to, message as Asked);
+    } else this.movers.asks(box, effect.to, message as Asked, this.wanted.get(box));
   }
 
   crashed(box: BoxId): void {

@@ -124,6 +124,10 @@ export const SHARD_RULES = {
         form: /^unannounced$/, harm: 'data',
         when: 'a shard is frozen while the register names no next configuration',
       },
+      {
+        form: /^own number$/, harm: 'nothing',
+        when: 'the mover uses its own number for an earlier change, and strands no shard',
+      },
     ],
   },
   'nobody-keeps-what-left': {

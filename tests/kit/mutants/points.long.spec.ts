@@ -72,6 +72,7 @@ describe('the points that mutants keep', () => {
       'G-gives-its-sessions-away': '11',
       'M-says-nothing-before': '11',
       'M-moves-all': '11',
+      'M-moves-for-its-own-number': '11',
       'M-freezes-at-the-new-group': '11',
     };
     for (const [id, lab] of Object.entries(labsById)) {

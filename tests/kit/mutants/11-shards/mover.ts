@@ -88,6 +88,20 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     caughtBy: ['moves'],
     says: /for configuration 2, which is not known as the next one/,
   },
+  'M-moves-for-its-own-number': {
+    mistake: 'finishes another mover\'s change with the number of its own wish',
+    harms: 'data',
+    edits: [['number: next.number}', 'number: wanted.number}']],
+    caughtBy: ['any-crash'],
+    says: /makes configuration 2 the current one before shard 0 has arrived at G2/,
+  },
+  'M-moves-one-number-ahead': {
+    mistake: 'gives the groups the number after that of the next configuration',
+    harms: 'progress',
+    edits: [['number: next.number}', 'number: next.number + 1}']],
+    caughtBy: ['moves'],
+    says: /for configuration 3, which is not known as the next one/,
+  },
   'M-finishes-only-its-own': {
     mistake: 'puts its own wish in the place of what another mover has begun',
     harms: 'data',
