@@ -163,6 +163,14 @@ function testOtherRuns(shared: Shared): void {
 }
 
 function testGuess(shared: Shared): void {
+  it('is not called one if the code has stopped in that function', async () => {
+    const {student} = shared;
+    await student.paste(withLine('  for (;;) void server.role;'));
+    await student.sees('#card', 'does not end');
+    await student.verdict();
+    expect(await student.page.innerText('#card')).to.include('Your code stopped in here.');
+  });
+
   it('has its doubt beside the suspect', async () => {
     const {student, student: {page}} = shared;
     await student.paste(withLine('  // The student has been here.'));
