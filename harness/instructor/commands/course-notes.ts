@@ -81,7 +81,7 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   const hidden = findHiddenStudents(grades);
   const unlisted =
     listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person));
-  const anonymous = unlisted.filter(({submission = ''}) => isAnonymous({submission}));
+  const anonymous = unlisted.filter(({people}) => gradesByPerson.get(people[0]!)?.isAnonymous);
   const strangers = listingMatter('Handed in, but not in students.csv',
     unlisted.filter(item => !anonymous.includes(item)),
     ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);

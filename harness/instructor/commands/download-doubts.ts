@@ -15,7 +15,7 @@ import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
 import {hasMoodleName} from '../people/moodle-download';
-import {ANONYMOUS, People} from '../people/people';
+import {People} from '../people/people';
 import type {Person} from '../people/register';
 import {listOf, runLineOf} from '../journal/run-line';
 import {coreLabs} from '../../scenario/labs';
@@ -51,7 +51,8 @@ export async function doubtsAboutDownload(
   handIns.runs.push({...line, isClassList: true, labs: [], members: classList}, line);
   const worksheet = listOf(run.listed, line.labs, handIns);
   if (worksheet !== undefined) handIns.lists.push(worksheet);
-  const people = computedOnce(() => new People([], handIns));
+  const people = computedOnce(() =>
+    new People([], run.act === undefined ? handIns : handIns.withAct(run.act)));
   const earlier = handIns.all;
   const arrivals: Arrival[] = [];
   const refusals: string[] = [];
@@ -138,9 +139,9 @@ function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string 
 
 function strangers({arrivals, people}: Download): readonly string[] {
   if (arrivals.length < 2) return [];
-  const {listed} = people();
+  const {listed, anonymity} = people();
   const fits = ({submission, owners}: Arrival): boolean =>
-    ANONYMOUS.test(submission.name) || owners().some(owner => listed.has(owner));
+    anonymity.hasHidden(submission.name) || owners().some(owner => listed.has(owner));
   if (listed.size === 0 || arrivals.some(fits)) return [];
   return [`Nobody in this download is in students.csv (it begins with ${
     arrivals[0]!.submission.name}). ${listOptions(arrivals)} can say who is who.`];

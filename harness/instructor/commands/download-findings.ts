@@ -24,7 +24,6 @@ import {
 } from '../journal/worksheets';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {hasMoodleName} from '../people/moodle-download';
-import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
@@ -348,7 +347,7 @@ function areOfOtherStudents(later: GradingAct, earlier: GradingAct, grades: Clas
     .filter(({handedInNothing}) => handedInNothing !== true)
     .flatMap(member => [member.name, ...grades.people.ownersBehind(member, run)]);
   // Anonymous names may be anybody's.
-  if (oldRun.members.some(({name}) => ANONYMOUS.test(name))) return false;
+  if (oldRun.members.some(({name}) => grades.people.anonymity.isPseudonym(name))) return false;
   const known = new Set(listStudents(oldRun));
   return !listStudents(newRun).some(student => known.has(student));
 }

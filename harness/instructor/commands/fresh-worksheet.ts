@@ -2,7 +2,7 @@
  * Takes in a worksheet from Moodle that comes without its download.
  *
  * Promises: it gives extensions, and the names of anonymous submissions. It changes no time, and no
- * group's members, because Moodle shows today's groups.
+ * known members of a group, because Moodle shows today's groups.
  * Read next: course-report.ts; newer-submissions.ts; reports/formats/moodle-record.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
@@ -10,7 +10,7 @@ import type {CourseFolder} from '../course-folder/course';
 import type {PeopleLine} from '../journal/journal';
 import {listOf} from '../journal/run-line';
 import {hasReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET} from '../journal/worksheets';
-import {hasMoodleName, isHiddenByMoodle} from '../people/moodle-download';
+import {findHiddenStudents, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {readGradebook} from '../reports/formats/gradebook-table';
@@ -33,7 +33,9 @@ export function refuseOtherAssignment(
   const rows = moodleRows(readGradebook(text, WORKSHEET));
   const names = listNewestUploads(grades, labs).map(({name}) => name)
     .filter(name => hasMoodleName([name]));
-  if (names.length === 0 || names.some(name => rowsOfDownload(rows, name).length > 0)) return;
+  const hasRow = (name: string): boolean =>
+    rowsOfDownload(rows, name, {isPseudonym: grades.people.anonymity.isPseudonym(name)}).length > 0;
+  if (names.length === 0 || names.some(hasRow)) return;
   throw new WrongUse('this worksheet may belong to another assignment, because it has none of ' +
     `the participants who were graded in ${nameLabs(labs)}. If it is the right one, add --anyway`);
 }
@@ -62,7 +64,11 @@ function listRevealedNames(
   moodle: MoodleWorksheet, labs: readonly number[],
   {course, grades}: {readonly course: CourseFolder; readonly grades: ClassGrades},
 ): PeopleLine | undefined {
-  const anonymous = listNewestUploads(grades, labs).filter(({name}) => isHiddenByMoodle(name));
+  const hidden = findHiddenStudents(grades);
+  const anonymous = listNewestUploads(grades, labs).flatMap(({name, owners}) => {
+    const isPseudonym = grades.people.anonymity.isPseudonym(name);
+    return isPseudonym || owners.every(owner => hidden.has(owner)) ? {name, isPseudonym} : [];
+  });
   const revealed = studentsListedIn({moodle}, anonymous).filter(({name}) => name !== '');
   const filter = forgottenIn(course.resultsFolder, [...course.classList().members, ...revealed]);
   return listOf(filter.filterList(revealed), labs, {lists: grades.journal?.lists ?? []});

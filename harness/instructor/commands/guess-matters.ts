@@ -8,7 +8,6 @@ import path from 'node:path';
 import {countOf} from '../../report/markup';
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
-import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
 import {findDoubtfulTimes} from '../points/doubtful-times';
@@ -124,7 +123,7 @@ function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
   const items = acts
     .filter(act => isFromAdjust(act) || ['extend', 'mark', 'edit'].includes(act.type))
     .flatMap(namedStudents)
-    .filter(who => who.checksum !== undefined || ANONYMOUS.test(who.submission))
+    .filter(who => who.checksum !== undefined || people.anonymity.isPseudonym(who.submission))
     .filter(who => people.find(who).length === 0)
     .map(({submission}) => ({shown: submission}));
   return listingMatter('The marks or extensions of these anonymous submissions reach nobody, ' +

@@ -33,6 +33,8 @@ export interface WorksheetRecord {
   /** The commonest date in the column "Due date". A tie has several, the earliest first. */
   readonly commonestDates: readonly string[];
   readonly entries: readonly WorksheetEntry[];
+  /** True if no row says who its student is. Kits before 0.11.0 did not store this. */
+  readonly hidesNames?: true;
 }
 
 /** Lists the records that count for a lab, the oldest first. */
@@ -60,17 +62,18 @@ export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefin
 
 /** Such a record is left out, so that repeating a command takes back no later extension. */
 export function hasReplacedWorksheet(act: ActLine, history: readonly ActLine[]): boolean {
-  const record = worksheetIn(withoutNumbers(act));
+  const record = worksheetIn(withoutNewerFields(act));
   const undone = undoneIds(history);
-  const acts = history.filter(({id}) => !undone.has(id)).map(withoutNumbers);
+  const acts = history.filter(({id}) => !undone.has(id)).map(withoutNewerFields);
   const wasGiven = acts.some(earlier => isDeepStrictEqual(worksheetIn(earlier), record));
   return record !== undefined && wasGiven && isNewWorksheet(record, acts);
 }
 
-function withoutNumbers(act: ActLine): ActLine {
+function withoutNewerFields(act: ActLine): ActLine {
   if (!('worksheet' in act) || act.worksheet === undefined) return act;
   const entries = act.worksheet.entries.map(({participant: _number, ...entry}) => entry);
-  return {...act, worksheet: {...act.worksheet, entries}};
+  const {hidesNames: _hidesNames, ...record} = act.worksheet;
+  return {...act, worksheet: {...record, entries}};
 }
 
 /** Returns false if the record is already the newest in each lab that it counts for. */

@@ -7,7 +7,6 @@
  */
 import {computedOnce} from '../../system/computed-once';
 import {areSimilarIds} from '../people/lists/saved-ids';
-import {ANONYMOUS} from '../people/people';
 import {classResolver, quoteCell} from '../people/resolver';
 import type {Cell} from '../people/resolver';
 import type {ClassGrades} from '../points/class-grades';
@@ -53,7 +52,7 @@ export class RowSubjects {
     if (known !== undefined) return [known];
     // A mistake that a regrade has removed may come back with a later submission.
     if (subjectToken('mistake', sheet, visible.id) === token) return [visible.id];
-    if (!ANONYMOUS.test(visible.submission)) return [];
+    if (!this.grades.people.anonymity.hasHidden(visible.submission)) return [];
     return this.grades.people.find({submission: visible.submission, checksum})
       .filter(person => this.studentByPerson.has(person));
   }

@@ -6,7 +6,6 @@
 import type {StudentReference} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import {certainKeysOf} from '../people/identity-keys';
-import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
@@ -90,5 +89,5 @@ export function listIdentities({person, names}: SheetStudent): readonly string[]
 export function referToStudent(student: SheetStudent, lab: number): StudentReference {
   const who = referenceTo(student.person, student.names);
   const checksum = countingChecksum(student.grade, lab);
-  return ANONYMOUS.test(who.submission) && checksum !== '' ? {...who, checksum} : who;
+  return student.grade.isAnonymous === true && checksum !== '' ? {...who, checksum} : who;
 }

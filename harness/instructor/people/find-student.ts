@@ -10,7 +10,6 @@ import {WrongUse} from '../../system/wrong-use';
 import type {StudentReference} from '../journal/acts';
 import {areSimilarIds, EQUAL_IDS_ADVICE, isRoundedId, roundedIdMessage} from './lists/saved-ids';
 import {nameList} from './name-list';
-import {ANONYMOUS} from './people';
 import type {People} from './people';
 import {referenceTo, studentLabel} from '../points/point-changes';
 import type {Person} from './register';
@@ -89,11 +88,10 @@ function unknownWord(word: string): WrongUse {
 }
 
 /** The files of an anonymous submission lead to its student once the names are shown. */
-function withChecksum(found: FoundStudent, {owners}: People): FoundStudent {
+function withChecksum(found: FoundStudent, {owners, anonymity}: People): FoundStudent {
   const {who} = found;
-  if (!ANONYMOUS.test(who.submission)) return found;
   const handIn = [...owners.keys()]
     .findLast(({submission, digest}) => submission === who.submission && digest !== '');
-  if (handIn === undefined) return found;
+  if (handIn === undefined || !anonymity.hides(handIn)) return found;
   return {...found, who: {...who, checksum: checksumOf(handIn.digest)}};
 }

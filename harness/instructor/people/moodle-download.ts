@@ -16,11 +16,6 @@ export function hasMoodleName(names: readonly string[]): boolean {
   return names.some(name => name.includes('_assignsubmission'));
 }
 
-/** Moodle gives such a name to a submission while it hides the student's. */
-export function isHiddenByMoodle(name: string): boolean {
-  return /^Participant_\d+_assignsubmission/.test(name);
-}
-
 export function hasMoodleDownload({owners}: Pick<People, 'owners'>): boolean {
   return hasMoodleName([...owners.keys()].map(({submission}) => submission));
 }
@@ -33,7 +28,7 @@ export function listOwnerOptions(people: Pick<People, 'owners'>): string {
 /** Finds the anonymous students whose points a worksheet takes, so that they need no name yet. */
 export function findHiddenStudents({people, acts}: ClassGrades): ReadonlySet<Person> {
   const onWorksheets = [...people.owners]
-    .filter(([{submission}]) => isHiddenByMoodle(submission))
+    .filter(([handIn]) => hasMoodleName([handIn.submission]) && people.anonymity.hides(handIn))
     .filter(([{assignment}]) => assignment.every(lab => listWorksheets(acts, lab).length > 0));
   const owners = onWorksheets.flatMap(([, own]) => own);
   return new Set(owners.filter(({student}) => (student?.id ?? student?.email) === undefined));

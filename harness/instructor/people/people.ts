@@ -15,6 +15,7 @@ import type {Student} from '../points/grade';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
+import {Anonymity} from './anonymity';
 import {areSamePeople, DeclaredTeams} from './declared-teams';
 import type {TeamPart} from './declared-teams';
 import {certainKeysOf} from './identity-keys';
@@ -53,9 +54,6 @@ interface Seen {
   readonly handIns: HandIn[];
 }
 
-/** Names that Canvas and Moodle give to submissions while they hide the students. */
-export const ANONYMOUS = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
-
 export class People {
   readonly rows: readonly Row[];
   /** Students whom the instructor has taken off the class list. They have no row. */
@@ -70,6 +68,7 @@ export class People {
   readonly parts: readonly TeamPart[];
   readonly teams: DeclaredTeams;
   readonly runs: readonly RunLine[];
+  readonly anonymity: Anonymity;
   readonly sightings: Sightings;
   readonly register: Register;
   private readonly seen = new Map<Person, Seen>();
@@ -84,7 +83,8 @@ export class People {
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.runs = handIns.runs;
-    this.sightings = new Sightings(handIns);
+    this.anonymity = new Anonymity(handIns);
+    this.sightings = new Sightings(handIns, this.anonymity);
     this.register = new Register(this.sightings.lists, this.sightings.ids);
     const classLists = classListsIn(handIns.runs)
       .map(run => run.members.flatMap(member => this.behind(member, run)));
@@ -93,7 +93,7 @@ export class People {
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.teams =
       new DeclaredTeams(classListsIn(handIns.runs), (member, list) => this.behind(member, list));
-    this.parts = withoutRevealed(this.sightings.parts)
+    this.parts = withoutRevealed(this.sightings.parts, this.anonymity)
       .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
@@ -185,8 +185,10 @@ export class People {
     const named = [...this.seen.values()].filter(({names}) => names.has(submission))
       .map(({person}) => person);
     if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
-    return named.length < 2 || student?.name === undefined
-      ? named : named.filter(person => person.student?.name === student.name);
+    if (named.length < 2 || student?.name === undefined) return named;
+    const called = named.filter(person => person.student?.name === student.name);
+    // An anonymous group was called by its own name until its members were known.
+    return called.length === 0 && checksum !== undefined ? this.findRevealed(checksum) : called;
   }
 
   /** Finds nobody if students of different submissions have handed in these files. */
@@ -313,12 +315,12 @@ export class People {
 }
 
 /** An anonymous hand-in is dropped once the same bytes have come again with a name. */
-function withoutRevealed(parts: readonly OwnedPart[]): readonly OwnedPart[] {
+function withoutRevealed(parts: readonly OwnedPart[], anonymity: Anonymity): readonly OwnedPart[] {
   const keysOf = ({digest, refused, assignment}: HandIn): readonly string[] =>
     assignment.map(lab => `${lab} ${digest} ${refused}`);
   const named = new Set(parts.map(({handIn}) => handIn)
-    .filter(one => !one.isOldFormat && !ANONYMOUS.test(one.submission)).flatMap(keysOf));
-  return parts.filter(({handIn, sighting}) => !ANONYMOUS.test(handIn.submission) ||
+    .filter(one => !one.isOldFormat && !anonymity.isPseudonym(one.submission)).flatMap(keysOf));
+  return parts.filter(({handIn, sighting}) => !anonymity.isPseudonym(handIn.submission) ||
     sighting.students.length > 0 || !keysOf(handIn).every(key => named.has(key)));
 }
 

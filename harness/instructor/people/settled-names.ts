@@ -12,12 +12,11 @@ import {groupedBy} from '../../system/grouped-by';
 import {findStudentPlace, listNumbered} from '../grader/intake/platforms/brightspace-numbers';
 import type {Numbered} from '../grader/intake/platforms/brightspace-numbers';
 import {repositoryPrefix} from '../grader/intake/platforms/labels';
-import {findHiddenName, HIDDEN_NAME} from '../grader/intake/platforms/moodle';
 import {NO_RECORDS} from '../grader/intake/platforms/platform';
 import type {RecordedName} from '../grader/intake/platforms/platform';
 import type {PlatformName} from '../grader/intake/submission';
 import type {HandIns} from '../journal/hand-ins';
-import {isFullName, platformNameIn} from './identity-keys';
+import type {Anonymity} from './anonymity';
 import {groupNamesByLab} from './recorded-names';
 
 interface SettledEntry extends Numbered {
@@ -26,7 +25,6 @@ interface SettledEntry extends Numbered {
 
 export class SettledNames {
   private readonly assignments = computedOnce(() => [...groupNamesByLab(this.handIns).values()]);
-  private readonly hiddenNames = computedOnce(() => this.assignments().flatMap(listHiddenNames));
   /** Each entry is there under both of its numbers. */
   private readonly entriesByNumber = computedOnce(() => {
     const entries = this.assignments().flatMap(names => this.settleNumbers(names));
@@ -35,13 +33,15 @@ export class SettledNames {
   private readonly prefixByRepository = computedOnce(() =>
     new Map(this.assignments().flatMap(listPrefixes)));
 
-  constructor(private readonly handIns: Pick<HandIns, 'runs' | 'all'>) {}
+  constructor(
+    private readonly handIns: Pick<HandIns, 'runs' | 'all'>, private readonly anonymity: Anonymity,
+  ) {}
 
   /** Returns the same object if there is nothing to correct. */
   settle(stated: PlatformName, submission: string): PlatformName {
     if (stated.platform === 'clones') return this.withoutPrefix(stated, submission);
     if (stated.platform === 'brightspace') return this.withStudentNumber(stated);
-    if (stated.platform !== 'moodle' || !this.isHidden(stated.name)) return stated;
+    if (stated.platform !== 'moodle' || !this.anonymity.isHiddenName(stated.name)) return stated;
     const {name: _hidden, ...nameless} = stated;
     return nameless;
   }
@@ -50,11 +50,6 @@ export class SettledNames {
     if (stated.name !== submission) return stated;
     const prefix = this.prefixByRepository().get(submission) ?? '';
     return prefix === '' ? stated : {...stated, name: submission.slice(prefix.length)};
-  }
-
-  private isHidden(name: string | undefined): boolean {
-    if (name === undefined || isFullName(name)) return false;
-    return name === HIDDEN_NAME || this.hiddenNames().includes(name);
   }
 
   private withStudentNumber(stated: PlatformName): PlatformName {
@@ -86,19 +81,4 @@ function listPrefixes(names: readonly RecordedName[]): readonly (readonly [strin
   const repositories = [...new Set(clones.map(({submission}) => submission))];
   const prefix = repositoryPrefix(repositories, {...NO_RECORDS, listNames: () => [clones]});
   return prefix === '' ? [] : repositories.map(repository => [repository, prefix]);
-}
-
-/** Moodle may have shown the names since, so each participant counts with her first one. */
-function listHiddenNames(names: readonly RecordedName[]): readonly string[] {
-  // The submission's own name has the word even if a run has recorded it as hidden.
-  const participants = names.flatMap(({submission, platformName}) => {
-    const participant = platformNameIn(submission);
-    if (participant === undefined) return [];
-    const {number, name = HIDDEN_NAME} = participant;
-    return {number, name, wasHidden: platformName.name === undefined};
-  });
-  const firstNames = [...groupedBy(participants, ({number}) => number).values()]
-    .map(([first]) => first!.name);
-  const recorded = participants.filter(({wasHidden}) => wasHidden).map(({name}) => name);
-  return [...new Set([...recorded, findHiddenName(firstNames) ?? HIDDEN_NAME])];
 }

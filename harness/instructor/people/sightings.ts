@@ -15,6 +15,7 @@ import type {Student} from '../points/grade';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {PlatformName} from '../grader/intake/submission';
 import {plainKey} from '../reports/formats/name-keys';
+import type {Anonymity} from './anonymity';
 import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
 } from './class-lookup';
@@ -109,8 +110,8 @@ export class Sightings {
   private readonly classLists: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
-  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
-    this.names = new SettledNames({runs, all});
+  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>, anonymity: Anonymity) {
+    this.names = new SettledNames({runs, all}, anonymity);
     const classLists = classListsIn(runs);
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
     this.courseBeganAt = classLists[0]?.at;

@@ -281,13 +281,12 @@ export interface Grade {
   readonly policy: string;
   readonly sandbox: SandboxReport;
   readonly submission: string;
+  /** True if the platform hides whose submission it is. Only a grade of a class has this. */
+  readonly isAnonymous?: true;
   readonly student?: Student;
   /** All members of the group, if several students handed it in; `student` is the first. */
   readonly students?: readonly Student[];
-  /**
-   * Other submissions that may be this student's, as only a roster can tell: points may be missing
-   * here. Absent if there are none.
-   */
+  /** Other submissions that may be this student's, so points may be missing. Never empty. */
   readonly maybeAlso?: readonly string[];
   /** Of the names and bytes of the files that were taken. */
   readonly digest: string;

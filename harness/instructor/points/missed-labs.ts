@@ -10,7 +10,6 @@ import {ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {HandIns} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
-import {ANONYMOUS} from '../people/people';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {lastMomentMs} from './due-day';
@@ -29,10 +28,12 @@ const MINUTE_MS = 60_000;
  * The labs of which a course knows who has handed in nothing. Labs that only older kits have graded
  * keep their old rules. A hand-in with a hidden name may be anybody's.
  */
-export function findStrictLabs({runs, acts}: HandIns, {owners, listed}: People): readonly number[] {
+export function findStrictLabs(
+  {runs, acts}: HandIns, {owners, listed, anonymity}: People,
+): readonly number[] {
   if (!runs.some(({isClassList}) => isClassList)) return [];
   const hidden = [...owners]
-    .filter(([{submission}, people]) => ANONYMOUS.test(submission) && !listed.has(people[0]!))
+    .filter(([handIn, people]) => anonymity.hides(handIn) && !listed.has(people[0]!))
     .flatMap(([{assignment}]) => assignment);
   return acts.flatMap(act => (act.type === 'grade' && act.schema >= 5 ? act.labs : []))
     .filter(lab => !hidden.includes(lab));

@@ -126,12 +126,15 @@ function listWaitingSlips({handIns}: Row, {excused}: Settled, {labs}: Class): re
     .filter(waitsForSandbox);
 }
 
-function aboutRow(
-  {name, students, maybeAlso}: Row, {run}: Class,
-): Pick<Grade, 'schema' | 'policy' | 'submission' | 'student' | 'students' | 'maybeAlso'> {
+type AboutRow = Pick<Grade,
+  'schema' | 'policy' | 'submission' | 'isAnonymous' | 'student' | 'students' | 'maybeAlso'>;
+
+function aboutRow(row: Row, {run, people}: Class): AboutRow {
+  const {name, students, maybeAlso} = row;
   const [student, ...others] = students;
   return {
     schema: 1, policy: run.policyDigest, submission: name,
+    ...people.anonymity.hidesRow(row) && {isAnonymous: true},
     ...definedFields({student}), ...others.length === 0 ? {} : {students},
     ...maybeAlso.length === 0 ? {} : {maybeAlso},
   };

@@ -7,8 +7,9 @@
  * Read next: anonymous-grade.ts; html/class-view.ts.
  */
 import {definedFields} from '../../host/json';
+import {PSEUDONYM} from '../people/anonymity';
+import {platformNameIn} from '../people/identity-keys';
 import {nameList} from '../people/name-list';
-import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
@@ -24,8 +25,8 @@ const WORD_BREAK = /[^\w-]+/;
 const HIDDEN_MATTER = 'The details may name a student, so only the terminal shows them. In a ' +
   'course, run: course status';
 
-export function isAnonymous({submission}: Pick<Grade, 'submission'>): boolean {
-  return ANONYMOUS.test(submission);
+export function isAnonymous(grade: Grade): boolean {
+  return grade.isAnonymous === true;
 }
 
 export function gradeForStaff(grade: Grade): StaffGrade {
@@ -106,18 +107,22 @@ export function flagsForStaff(flags: readonly Flag[], grade: StaffGrade): readon
 }
 
 /** A text that tells of an anonymous submission may quote it, unless it only lists the name. */
-export function matterForStaff(matter: Matter): Matter {
+export function matterForStaff(matter: Matter, grades: readonly Grade[]): Matter {
   if (matter.quotesNobody === true) return matter;
   const {text, headline = '1 matter needs a look', submissions = []} = matter;
   const list = nameList(submissions.map(names => names.join(' and ')));
-  const words = text.replace(`: ${list}`, ' ').split(WORD_BREAK);
-  // A file of Canvas's download begins with the submission's name.
-  const mayQuote = words.some(word => ANONYMOUS.test(word) || word.startsWith('anon_'));
+  const rest = text.replace(`: ${list}`, ' ');
+  const moodleNames = grades.filter(isAnonymous)
+    .flatMap(({submission}) => platformNameIn(submission)?.name ?? []);
+  // A file of a download begins with the submission's name.
+  const mayQuote = moodleNames.some(name => rest.includes(`${name}_`)) ||
+    rest.split(WORD_BREAK).some(word => PSEUDONYM.test(word) || word.startsWith('anon_'));
   return mayQuote ? {...matter, headline, text: HIDDEN_MATTER} : matter;
 }
 
-export function pairForStaff(pair: StandingPair): StandingPair {
-  if (![pair.one, pair.other].some(({name}) => ANONYMOUS.test(name))) return pair;
+export function pairForStaff(pair: StandingPair, grades: readonly Grade[]): StandingPair {
+  const names = [pair.one.name, pair.other.name];
+  if (!grades.some(grade => isAnonymous(grade) && names.includes(grade.submission))) return pair;
   const {one, other, shared, shareOfOne, shareOfOther, labs, file, files} = pair;
   const withoutCode = ({file: name, from, to}: StandingPair['regions'][number]['one']) =>
     ({file: anonymizeFile(name), from, to, code: ''});

@@ -12,7 +12,6 @@ import {listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import {platformNameIn} from '../people/identity-keys';
 import {hasMoodleName} from '../people/moodle-download';
-import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
@@ -198,7 +197,7 @@ function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly 
     const handIn = handIns.findLast(({assignment}) => assignment.some(lab => labs.includes(lab)));
     if (files === undefined || handIn === undefined) return [];
     // Moodle gives a group's file to today's members, and some may have joined for a later lab.
-    const later = hasMoodleName([name]) && !ANONYMOUS.test(name)
+    const later = hasMoodleName([name]) && !people.anonymity.isPseudonym(name)
       ? handIns.filter(({assignment}) => Math.max(...assignment) > Math.max(...labs)) : [];
     const owners = new Set([handIn, ...later].flatMap(own => people.ownersOf(own)));
     const laterMembers = [...owners].filter(person => !people.ownersOf(handIn).includes(person));

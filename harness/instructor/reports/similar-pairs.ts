@@ -61,7 +61,7 @@ export function listStandingPairs(
   // Two clones may both have compared a lab.
   const alike = groupedBy(pairs, ({labs, one, other, files}) =>
     JSON.stringify([labs, [one.name, other.name].sort(), files?.toSorted()]));
-  return [...alike.values()].map(([first]) => pairForStaff(first!));
+  return [...alike.values()].map(([first]) => pairForStaff(first!, grades.grades));
 }
 
 /** A submission stands if it counts, or if it is the newest, as a late one may be. */

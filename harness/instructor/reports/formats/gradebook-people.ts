@@ -8,11 +8,11 @@
  */
 import {groupedBy} from '../../../system/grouped-by';
 import type {Student} from '../../points/grade';
-import type {Submission} from '../../grader/intake/submission';
 import {canvasNumber, isRoundedId} from '../../people/lists/saved-ids';
 import type {Table} from '../../people/lists/table';
 import {readGradebook} from './gradebook-table';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import type {NamedSubmission} from './moodle-times';
 import type {CanvasGradebook, MoodleWorksheet} from './report-maker';
 
 /** A student, and the submission that the gradebook says is theirs; '' if it names none. */
@@ -32,7 +32,7 @@ export interface Gradebooks {
 }
 
 export function studentsListedIn(
-  {canvas, moodle}: Gradebooks, submissions: readonly Pick<Submission, 'name'>[],
+  {canvas, moodle}: Gradebooks, submissions: readonly NamedSubmission[],
 ): readonly ListedStudent[] {
   return [
     ...moodle === undefined ? [] : onWorksheet(moodle, submissions),
@@ -41,15 +41,15 @@ export function studentsListedIn(
 }
 
 function onWorksheet(
-  {text}: MoodleWorksheet, submissions: readonly Pick<Submission, 'name'>[],
+  {text}: MoodleWorksheet, submissions: readonly NamedSubmission[],
 ): readonly ListedStudent[] {
   const table = readGradebook(text, WORKSHEET);
   const rows = moodleRows(table);
   const studentsByRow = studentsOnWorksheet(table);
   const studentIn = (row: number): Student => studentsByRow[row]!;
   const found = submissions.flatMap(submission => {
-    const students = rowsOfDownload(rows, submission.name).map(({row}) => studentIn(row))
-      .filter(isCertain);
+    const students = rowsOfDownload(rows, submission.name, submission)
+      .map(({row}) => studentIn(row)).filter(isCertain);
     const [student] = students;
     return student === undefined ? []
       : [{name: submission.name, student, ...students.length === 1 ? {} : {students}}];

@@ -20,7 +20,10 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
 
 /** Fields that only feedback needs are left out, because earlier schemas refuse them. */
 export function resultJson(whole: Grade): string {
-  const {typeErrorQuote: _quote, accounts: _accounts, timeZone: _timeZone, ...grade} = whole;
+  const {
+    typeErrorQuote: _quote, accounts: _accounts, timeZone: _timeZone, isAnonymous: _isAnonymous,
+    ...grade
+  } = whole;
   const labs = grade.labs.map(({brokenEarlier: _broken, earlierStage: _earlier, ...lab}) => ({
     ...lab,
     scenarios: lab.scenarios.map(({

@@ -23,7 +23,7 @@ import type {Student} from '../../points/grade';
 import type {Policy} from '../../points/policy';
 import {studentsOnWorksheet} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
-import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {readStatus} from './moodle-status';
 import {matchSubmissions, readSubmissionTimes} from './moodle-times';
 import type {NamedSubmission} from './moodle-times';
@@ -68,7 +68,7 @@ export function recordWorksheet(
       ...(isUnread || extension === undefined || dueDate === undefined) && {isUnread: true},
     }];
   });
-  return {labs, commonestDates, entries};
+  return {labs, commonestDates, entries, ...hidesNames(table) && {hidesNames: true}};
 }
 
 /** Makes the act for a worksheet without a download. There is none if the journal has its dates. */
@@ -80,8 +80,10 @@ export function makeWorksheetAct(
     .filter(({assignment}) => assignment.some(lab => labs.includes(lab)));
   const studentsByName = new Map(handIns.map(handIn =>
     [handIn.submission, people.ownersOf(handIn).flatMap(({student}) => student ?? [])]));
-  const submissions = [...studentsByName].map(([name, students]) =>
-    ({name, ...students.length > 0 && {student: students[0]!, students}}));
+  const submissions = [...studentsByName].map(([name, students]) => ({
+    name, isPseudonym: people.anonymity.isPseudonym(name),
+    ...students.length > 0 && {student: students[0]!, students},
+  }));
   const isKnown = (student: Student): boolean => people.find({student, submission: ''}).length > 0;
   const worksheet = recordWorksheet(given, {labs, policy, submissions, isKnown});
   if (!isNewWorksheet(worksheet, acts)) return undefined;

@@ -19,7 +19,8 @@ import type {MoodleWorksheet} from './report-maker';
 
 const TITLE = 'Last modified (submission)';
 
-export type NamedSubmission = Pick<Submission, 'name' | 'student' | 'students'>;
+export type NamedSubmission = Pick<Submission, 'name' | 'student' | 'students'> &
+  {readonly isPseudonym?: boolean};
 
 export interface Timed {
   readonly submissions: readonly Submission[];
@@ -58,7 +59,8 @@ export function withMoodleTimes(
 export function matchSubmissions(
   submissions: readonly NamedSubmission[], rows: readonly MoodleRow[],
 ): ReadonlyMap<number, string> {
-  const ofDownload = (name: string): typeof rows => rowsOfDownload(rows, name);
+  const byName = new Map(submissions.map(submission => [submission.name, submission]));
+  const ofDownload = (name: string): typeof rows => rowsOfDownload(rows, name, byName.get(name));
   const {grades: handedIn} = matchStudents(submissions.map(({name, ...whose}) =>
     ({...ofDownload(name).length === 0 && whose, submission: name})), rows, ofDownload);
   return new Map([...handedIn].map(([row, {submission}]) => [row, submission]));

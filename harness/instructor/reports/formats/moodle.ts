@@ -8,6 +8,7 @@
 import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
+import {ClassRows} from '../anonymous-view';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {
@@ -15,7 +16,7 @@ import {
   whyUncounted,
 } from './match-students';
 import {ABOVE_MAXIMUM, importFile} from './moodle-import';
-import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
 import {labsOfPart, numberInCell, staysDifferent, Upload} from './upload';
@@ -57,7 +58,8 @@ function filledIn(
   for (const note of table.notes) tell(note);
   const {grade: column, most, changeable} = columnsOf(table);
   const students = moodleRows(table);
-  const matched = matchStudents(grades, students, name => rowsOfDownload(students, name));
+  const candidates = listCandidates(grades, table, part);
+  const matched = matchStudents(candidates, students, name => rowsOfDownload(students, name));
   const locked: MatterItem[] = [];
   const skipped: MatterItem[] = [];
   const otherScale = new Set<string>();
@@ -95,6 +97,13 @@ function filledIn(
   tellKept(upload.listUntouched(matched), 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+/** Without names, the members of a group in an earlier lab would claim the group's rows too. */
+function listCandidates(
+  grades: readonly Grade[], table: Table, {lab}: GradePart,
+): readonly Grade[] {
+  return lab !== undefined && hidesNames(table) ? new ClassRows(grades).listRows([lab]) : grades;
 }
 
 function raiseRefusals(

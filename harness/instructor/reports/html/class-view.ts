@@ -84,7 +84,7 @@ export function viewOf(
   });
   return {
     courseName: course?.name, kit, entries, rows, rubric: context.rubric,
-    matters: matters.map(matterForStaff),
+    matters: matters.map(matter => matterForStaff(matter, grades)),
     latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
       const due = policy?.labs[lab.lab]?.due;

@@ -78,7 +78,7 @@ export function pagesOnDemand(
       return {kind: isRun ? 'run' : 'mistake', text: String(makeContent(file))};
     }
     if (!new Map(classFiles(view, ofAllLabs())).has(name)) return undefined;
-    const matters = findMatters().map(matterForStaff);
+    const matters = findMatters().map(matter => matterForStaff(matter, grades));
     const classPages = new Map(classFiles({...view, matters}, ofAllLabs()));
     return {kind: 'class', text: classPages.get(name)!()};
   };

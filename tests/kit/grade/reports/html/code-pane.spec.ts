@@ -30,7 +30,9 @@ function pagesWith(grades: readonly Grade[], files: Files): ReadonlyMap<string, 
   return pagesOf(grades, {course: {name: 'Raft', findMatters: () => [], readFiles}});
 }
 
-function pagesFor(submission: string, files = FILES): ReadonlyMap<string, string> {
+function pagesFor(
+  submission: string, files = FILES, more: Partial<Grade> = {},
+): ReadonlyMap<string, string> {
   const whole = gradeFor({submission, labs: 2, mistakes: []});
   const labs = whole.labs.slice(0, 2).map((lab, index): Grade['labs'][number] => {
     const [first, ...others] = lab.scenarios;
@@ -42,7 +44,7 @@ function pagesFor(submission: string, files = FILES): ReadonlyMap<string, string
         {fixFirst: {place: 'cut (skeleton/framing.ts:3)', scenarios: [first!.name]}},
     };
   });
-  return pagesWith([{...whole, labs}], files);
+  return pagesWith([{...whole, labs, ...more}], files);
 }
 
 /** The student counts replicas of old terms, and the grader suspects the function at `line`. */
@@ -96,17 +98,18 @@ describe('the code of a submission', () => {
       [...all].filter(([, text]) => /by Ada|href="#code/.test(text)).map(([name]) => name);
     expect(withCode(pages).filter(name => !name.includes('mistakes/')))
       .to.deep.equal(['report/submissions/ada.html', 'feedback/ada.html']);
-    for (const name of ['anon_x9Yab', 'Participant_7_assignsubmission_file']) {
-      expect(withCode(pagesFor(name))).to.deep.equal([`feedback/${name}.html`]);
-    }
+    expect(withCode(pagesFor('anon_x9Yab', FILES, {isAnonymous: true})))
+      .to.deep.equal(['feedback/anon_x9Yab.html']);
   });
 
   it('is on the page of similar pairs once, and only while names are shown', () => {
     const excerpt = {file: 'log.ts', from: 1, to: 1, code: '// by Ada'};
+    const anonymous: Grade =
+      {...gradeFor({submission: 'anon_x9Yab', labs: 1, mistakes: []}), isAnonymous: true};
     const pageFor = (...names: readonly string[]): string => similarPage(names.map(name => ({
       one: {name}, other: {name: 'ben'}, shared: 1, shareOfOne: 1, shareOfOther: 1, labs: [1],
       file: 'pair.json', regions: [{tokens: 1, one: excerpt, other: excerpt}],
-    })).map(pairForStaff), '0.1.0');
+    })).map(pair => pairForStaff(pair, [anonymous])), '0.1.0');
     expect(pageFor('ada', 'cleo').match(/by Ada/g), 'one for each side').to.have.length(2);
     expect(pageFor('anon_x9Yab')).to.not.include('by Ada');
   });

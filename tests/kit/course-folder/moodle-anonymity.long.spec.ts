@@ -1,0 +1,179 @@
+/** Moodle's hidden names, where a download does not have the English word for them. */
+import {expect} from 'chai';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {textOf} from '../grade/reports/html/made-pages';
+import {emailOf, NAMES, printedBy, TrialCourse} from './trial-course';
+import {COMMENT, expectSaved, TrialPage} from './trial-page';
+
+const SIGNATURE = 'Okafor';
+const GERMAN = ['Teilnehmerin_501', 'Teilnehmerin_502', 'Teilnehmerin_503'];
+const GROUPS = ['Otters_12', 'Seals_13'];
+const fullName = (who: string): string => `${who}_assignsubmission_file`;
+
+describe('Moodle hides names', () => {
+  let trial: TrialCourse;
+  let downloadCount = 0;
+
+  beforeEach(() => {
+    trial = new TrialCourse({platform: 'moodle', gradebook: undefined});
+    trial.reports = ['html', 'csv'];
+  });
+  afterEach(() => trial.remove());
+
+  /** The first three students have handed in. The first two are one group. */
+  function writeWorksheet({hasNames = false, hasGroups = false} = {}): string {
+    const header = [
+      'Identifier', ...hasNames ? ['Full name', 'Email address'] : [], 'Status',
+      ...hasGroups ? ['Group'] : [], 'Grade', 'Maximum Grade', 'Last modified (submission)',
+    ];
+    const rows = [0, 1, 2].map(n => [
+      `Participant ${501 + n}`, ...hasNames ? [NAMES[n], emailOf(n)] : [], 'Submitted for grading',
+      ...hasGroups ? [n < 2 ? 'Otters' : 'Seals'] : [], '', 10, '"10 November 2020, 11:00 AM"',
+    ]);
+    return trial.write('worksheet.csv', [header, ...rows].join('\n'));
+  }
+
+  /** The submissions earn 9, 8 and 7 points. */
+  function grade(names: readonly string[], moodle?: string, lab = 1): Promise<string> {
+    const folder = `download-${downloadCount++}`;
+    for (const [n, who] of names.entries()) {
+      trial.handIn(`${folder}/${fullName(who)}`, 9 - n, {version: `${SIGNATURE} ${lab}`});
+    }
+    return trial.grade(lab, folder, moodle === undefined ? {} : {moodle});
+  }
+
+  const giveWorksheet = (moodle: string) =>
+    printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
+  const adjust = (who: string) => printedBy(() =>
+    adjustPoints(trial.open(), {student: fullName(who), part: '1', points: '-3', reason: 'Why'}));
+  const readLabPage = (lab = 1): string => textOf(trial.read(`results/report/lab-${lab}.html`));
+  const listTotals = (): readonly string[] => pointsByStudent(currentGrades(trial.open()))
+    .filter(({grade: {labs}}) => labs.length > 0)
+    .map(({who, total}) => `${who.student?.id ?? 'nobody'} ${total}`);
+
+  function showsCode(who: string): boolean {
+    const links = trial.read('results/report/all.html').match(/submissions\/[^"#]+\.html/g)!;
+    const own = links.filter(link => decodeURIComponent(link).includes(who.split('_')[1]!));
+    expect(own, `the pages of ${who}`).not.to.have.length(0);
+    return own.some(link =>
+      trial.read(`results/report/${decodeURIComponent(link)}`).includes(SIGNATURE));
+  }
+
+  describe('in another language', () => {
+    it('so the pages show no code, and count each student once', async () => {
+      await grade(GERMAN);
+      expect(GERMAN.filter(showsCode)).to.deep.equal([]);
+      expect(readLabPage()).to.include('of 3 students').and.not.include(NAMES[0]);
+      expect(statusLines(trial.open()).join()).to.include('anonymous').and.not.include('--roster');
+      expect(trial.read(`results/feedback/${fullName(GERMAN[0]!)}.html`)).to.include(SIGNATURE);
+    });
+
+    it('so the class page quotes no file of theirs', async () => {
+      for (const who of GERMAN) {
+        for (const n of [1, 2]) trial.write(`in/${fullName(who)}_${SIGNATURE}${n}.zip`, who);
+      }
+      await trial.grade(1, 'in');
+      expect(statusLines(trial.open()).join()).to.include(SIGNATURE);
+      expect(readLabPage()).not.to.include(SIGNATURE);
+    });
+
+    it('by several words, also for a latecomer', async () => {
+      await grade([501, 502, 503].map(number => `Người tham gia_${number}`));
+      await grade(['Người tham gia_504']);
+      expect(['_501', '_504'].filter(showsCode)).to.deep.equal([]);
+    });
+
+    it('in a download of one student, if the worksheet has no names', async () => {
+      await grade([GERMAN[0]!], writeWorksheet());
+      expect(showsCode(GERMAN[0]!)).to.equal(false);
+    });
+
+    it('in downloads of one student each', async () => {
+      for (const who of GERMAN) await grade([who]);
+      expect(GERMAN.filter(showsCode)).to.deep.equal([]);
+    });
+
+    it('until a named download replaces the rows, and takes their adjustments', async () => {
+      await grade(GERMAN);
+      await adjust(GERMAN[0]!);
+      await grade([0, 1, 2].map(n => `${NAMES[n]}_${501 + n}`));
+      expect(listTotals()).to.have.members(['s100 6', 's101 8', 's102 7']);
+      expect(showsCode('_501')).to.equal(true);
+    });
+
+    it('until a worksheet has the names', async () => {
+      await grade(GERMAN, writeWorksheet());
+      await giveWorksheet(writeWorksheet({hasNames: true}));
+      expect(listTotals()).to.have.members(['s100 9', 's101 8', 's102 7']);
+    });
+  });
+
+  describe('in a group assignment', () => {
+    beforeEach(() => grade(GROUPS, writeWorksheet({hasGroups: true})));
+
+    it('so the pages show no code, and nobody misses the lab', () => {
+      expect(GROUPS.filter(showsCode)).to.deep.equal([]);
+      expect(readLabPage()).not.to.include(NAMES[0]);
+      expect(currentGrades(trial.open()).grades.filter(({missed}) => missed)).to.deep.equal([]);
+      expect(statusLines(trial.open()).join()).not.to.include('--roster');
+      expect(trial.read('results/moodle-worksheet.csv')).to.match(/501,9,.*502,9,.*503,8,/s);
+    });
+
+    it('also of a group that is graded later, without the worksheet', async () => {
+      await grade(['Whales_14']);
+      expect(showsCode('Whales_14')).to.equal(false);
+    });
+
+    for (const route of ['with the download', 'alone']) {
+      it(`until a worksheet with names comes ${route}, and changes follow the files`, async () => {
+        await adjust('Otters_12');
+        expectSaved(new TrialPage(trial).set(fullName('Otters_12'), COMMENT, 'Well done.'));
+        const moodle = writeWorksheet({hasNames: true, hasGroups: true});
+        await (route === 'alone' ? giveWorksheet(moodle) : grade(GROUPS, moodle));
+        expect(listTotals()).to.have.members(['s100 6', 's101 6', 's102 8']);
+        const {grades} = currentGrades(trial.open());
+        const commented = grades.filter(({comments}) => comments !== undefined);
+        expect(commented.flatMap(({students, student}) => students ?? student)).to.have.length(2);
+        expect(GROUPS.filter(showsCode)).to.deep.equal(GROUPS);
+      });
+    }
+
+    it('only in the labs whose worksheet has no names', async () => {
+      await giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true}));
+      await grade(GROUPS, writeWorksheet({hasGroups: true}), 2);
+      expect(trial.read('results/moodle-worksheet.csv')).to.match(/501,9,.*502,9,.*503,8,/s);
+      const {grades} = currentGrades(trial.open());
+      const anonymous = grades.filter(({isAnonymous, submission}) =>
+        isAnonymous === true && submission.startsWith('Otters'));
+      expect(anonymous.map(({labs}) => labs.map(({lab}) => lab))).to.deep.equal([[2]]);
+      expect(readLabPage(1)).to.include(NAMES[0]);
+      expect(readLabPage(2)).not.to.include(NAMES[0]);
+    });
+  });
+
+  describe('but not those of', () => {
+    const NAMESAKES = ['Wei_501', 'Wei_502'];
+
+    it('two namesakes whom the class list has', async () => {
+      trial.write('course/students.csv', 'id,name\ns1,Wei\ns2,Wei\n');
+      await grade(NAMESAKES);
+      expect(NAMESAKES.filter(showsCode)).to.deep.equal(NAMESAKES);
+    });
+
+    it('two namesakes whom a later download has among other students', async () => {
+      await grade(NAMESAKES);
+      await grade([...NAMESAKES, `${NAMES[2]}_503`, `${NAMES[3]}_504`]);
+      expect(NAMESAKES.filter(showsCode)).to.deep.equal(NAMESAKES);
+    });
+
+    it('a named download that comes with the old worksheet', async () => {
+      await grade([`${NAMES[0]}_501`], writeWorksheet());
+      expect(showsCode('_501')).to.equal(true);
+      expect(listTotals()).to.deep.equal(['s100 9']);
+    });
+  });
+});
