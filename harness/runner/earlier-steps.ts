@@ -46,6 +46,8 @@ export async function recheckSteps(
       if (verdict === 'passed' && events > SHORT_EVENTS && !runsLongTests) continue;
       const definition = registry.homeScenariosOf(unit).find(test => test.name === name);
       if (definition === undefined) continue;
+      // A long test might wait for the endless loop that has broken its step.
+      if (definition.options.isLong === true && isKnownBroken(standing, stepNumber)) continue;
       signal?.throwIfAborted();
       output.showProgress(`Testing ${unit.heading} again, because its code has changed`);
       const result = await resultOf(definition, {subject, host, explain: false, keepsPrints: true});
@@ -59,6 +61,10 @@ export async function recheckSteps(
     if (results.filter(({verdict}) => verdict === 'failed').length >= FAILURES_MAX) break;
   }
   return resultsByUnit;
+}
+
+function isKnownBroken({brokenSteps}: Standing, stepNumber: number): boolean {
+  return brokenSteps.some(({number, mayBeFixed}) => number === stepNumber && !mayBeFixed);
 }
 
 /** A file that the asked unit works on changes with every save, so it does not count. */

@@ -7,6 +7,7 @@ import {testsOfStep} from '../../../harness/progress/units';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {COPYING_LOG} from '../cli/copying-loop';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 
 const STEPPING_DOWN = 'if (state.role !== \'follower\') becomeFollower(server, term);';
@@ -118,5 +119,40 @@ describe('a log that fails most of its tests after an edit', () => {
 
     expect(log!.failed).to.be.at.least(20);
     expect(replication).to.include({failed: 0, isOutdated: true});
+  });
+});
+
+describe('a log that gets an endless loop after it has passed', () => {
+  let mine: ReturnType<typeof copyOf>;
+  const run = (...words: string[]): string => flotilla([...words, '--subject', mine.path]).out;
+  const openStore = (): ProgressStore => new ProgressStore(findSubject(mine.path)).load();
+  const writeLog = (text: string): void => fs.writeFileSync(path.join(mine.path, 'log.ts'), text);
+  const listLongRuns = (): readonly unknown[] => {
+    const [, record] = [...openStore().records].find(([{id}]) => id === '1')!;
+    const names = ['direct-long-replacement', 'direct-long-tail'];
+    return record.tests.filter(({name}) => names.includes(name)).map(({order}) => order);
+  };
+  before(() => {
+    mine = copyOf('reference');
+    run('test', 'log', '--step', '4');
+  });
+  after(() => {
+    removeFolder(openStore().folder);
+    mine.clean();
+  });
+
+  it('does not run the skipped long tests from a later lab', () => {
+    const runs = listLongRuns();
+    writeLog(COPYING_LOG);
+    expect(run('test', 'log', '--step', '4')).to.include('2 long tests will run once');
+    expect(run('test', 'replication', '--step', '2')).to.include('step 4 passed before, but fails');
+    expect(listLongRuns()).to.eql(runs).and.have.length(2);
+  });
+
+  it('runs them from there once the loop is fixed', () => {
+    const runs = listLongRuns();
+    writeLog(readKitFile('reference/log.ts').replace('length = position;', 'splice(position);'));
+    expect(run('test', 'replication', '--step', '2')).to.not.include('fails now');
+    expect(listLongRuns()).to.have.length(2).and.not.include(runs[0]);
   });
 });
