@@ -80,14 +80,7 @@ class LabsPage implements Actions {
       if (this.console.ownsOpenFile) this.console.runOpenFile();
       else this.tests.runSoon(0);
     });
-    addEventListener('online', () => {
-      this.navigation.retry();
-      this.tests.retry();
-    });
-    // A browser does not notice every end of a network cut, so each run tries too.
-    this.runner.observe((_task, answer) => {
-      if (answer === undefined) this.navigation.retry();
-    });
+    addEventListener('online', () => this.onReconnect());
     reportFailure(this.navigation.start());
     if (this.runner.hasCrashed) this.tests.pauseAfterCrash();
   }
@@ -175,6 +168,10 @@ class LabsPage implements Actions {
     selectResultTab('problem');
     byId('report').replaceChildren();
     this.tests.choose(scope);
+  }
+
+  onReconnect(): void {
+    this.tests.retry();
   }
 
   private get course(): CourseState {

@@ -9,6 +9,7 @@ import type {SiteUnit, StartData} from '../../site-data';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
 import {byId, closeDialog, paragraph, reportFailure, showNotice} from '../elements';
+import {NEWER_RELEASE} from '../hosting/site-scripts';
 import type {Actions, TestScope} from '../linked-text';
 import {layOutPanes, showPane} from '../panes';
 import type {ProgressPanel} from '../progress-panel';
@@ -26,6 +27,7 @@ import type {Target} from './step-target';
 
 /** A file has this many characters left after "select all" and a slip of the hand. */
 const WIPED_LENGTH_MAX = 3;
+const RETRY_MS = 2000;
 const LAB_PAGE = /^labs\/[^/]+\/README\.md$/;
 
 export interface NavigatedPage extends Actions {
@@ -34,6 +36,7 @@ export interface NavigatedPage extends Actions {
   readonly editor: Editor;
   readonly progress: ProgressPanel;
   onEnter(scope: TestScope): void;
+  onReconnect(): void;
 }
 
 export class Navigation {
@@ -43,6 +46,7 @@ export class Navigation {
   private readonly reader: Reader;
   private isReadingElective = false;
   private isTextMissing = false;
+  private retryTimer = 0;
 
   constructor(private readonly site: StartData, private readonly page: NavigatedPage) {
     this.screens = listScreens(site.units);
@@ -71,11 +75,6 @@ export class Navigation {
     location.hash = screen.address;
   }
 
-  /** Tries again to load a text that could not be fetched. */
-  retry(): void {
-    if (this.isTextMissing) reportFailure(this.follow());
-  }
-
   private async onNewAddress(): Promise<void> {
     closeDialog();
     showPane('text');
@@ -88,7 +87,7 @@ export class Navigation {
     const {place, anchor} = readAddress();
     const named = place === '' ? this.current : this.findScreen(place);
     if (named !== undefined && named !== this.current) this.enter(named);
-    this.isTextMissing = false;
+    clearTimeout(this.retryTimer);
     let loaded: LoadedPage | undefined;
     try {
       loaded = await this.reader.load(named?.unit.page ?? place);
@@ -97,6 +96,8 @@ export class Navigation {
       return;
     }
     if (location.hash !== hash) return;
+    if (this.isTextMissing) this.page.onReconnect();
+    this.isTextMissing = false;
     if (loaded === undefined) {
       showNotice(`This site has no page ${place}.`);
       history.replaceState(null, '', `#${this.current.address}`);
@@ -113,9 +114,13 @@ export class Navigation {
     heading?.scrollIntoView();
   }
 
+  /** Keeps trying, because no event tells that a host or a router is back. */
   private showMissingText(title: string, {message}: Error): void {
     this.isTextMissing = true;
     this.reader.showScreen({title, body: paragraph(message)}, new Map());
+    if (message === NEWER_RELEASE) return;
+    clearTimeout(this.retryTimer);
+    this.retryTimer = window.setTimeout(() => reportFailure(this.follow()), RETRY_MS);
   }
 
   private showText(wholePage: HTMLElement, anchor: string | undefined): void {

@@ -54,6 +54,19 @@ function testNetworkCut(shared: Shared): void {
     await student.sees('#page', 'entryAt');
     await student.sees('#card', 'is not written yet');
   });
+
+  it('also loads by itself if only the host was down, which no event tells', async () => {
+    const context = await shared.browser.newContext();
+    await context.route(/scripts\/(library|labs)/, route => route.abort());
+    const address = `${shared.host.address}/untyped/labs.html#lab-1/2`;
+    const student = await Student.visit(context, address);
+    await student.sees('#page', 'did not load');
+    await student.sees('#card', 'No result');
+    await context.unrouteAll();
+    await student.sees('#page', 'entryAt');
+    await student.sees('#card', 'is not written yet');
+    await context.close();
+  });
 }
 
 function testMistakes(shared: Shared): void {
