@@ -24,9 +24,13 @@ import {groupNamesByLab} from './recorded-names';
 export const PSEUDONYM = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
 
 type Evidence = Pick<HandIns, 'runs' | 'lists' | 'all' | 'acts'>;
+type Upload = Pick<HandIn, 'submission' | 'assignment'>;
 
 export class Anonymity {
-  private readonly hiddenNames = computedOnce(() => findHiddenNames(this.journal));
+  private readonly listedKeys = computedOnce(() => findListedKeys(this.journal));
+  private readonly hiddenNames = computedOnce(() => new Set([
+    HIDDEN_NAME, ...listSuspectedNames(this.journal).filter(name => !this.isRealName(name)),
+  ]));
   private readonly hidingWorksheets = computedOnce(() => listHidingWorksheets(this.journal));
   private readonly newestWorksheetByLab = new Map<number, WorksheetRecord | undefined>();
 
@@ -42,12 +46,20 @@ export class Anonymity {
     return PSEUDONYM.test(submission) || this.isHiddenName(platformNameIn(submission)?.name);
   }
 
-  /** A group has the same name in every lab, so its assignment's newest worksheet decides. */
-  hides({submission, assignment}: HandIn): boolean {
-    if (this.isPseudonym(submission)) return true;
-    if (platformNameIn(submission) === undefined) return false;
-    const worksheet = assignment.map(lab => this.findNewestWorksheet(lab)).findLast(Boolean);
-    return worksheet?.hidesNames === true && isOfGroups(worksheet);
+  hides(handIn: Upload): boolean {
+    return this.isPseudonym(handIn.submission) || this.hidesMembers(handIn);
+  }
+
+  /**
+   * A group has the same name in every lab, so its assignment's newest worksheet decides. Several
+   * assignments may grade a lab, and their highest lab tells them apart.
+   */
+  hidesMembers({submission, assignment}: Upload): boolean {
+    const lab = Math.max(...assignment);
+    const worksheet = this.findNewestWorksheet(lab);
+    if (worksheet?.hidesNames !== true || Math.max(...worksheet.labs) !== lab) return false;
+    const name = platformNameIn(submission)?.name;
+    return name !== undefined && isOfGroups(worksheet) && !this.listedKeys().has(fullNameKey(name));
   }
 
   /** A row is anonymous if it is named after an anonymous submission. */
@@ -60,6 +72,11 @@ export class Anonymity {
   hasHidden(submission: string): boolean {
     return this.isPseudonym(submission) || this.hidingWorksheets().filter(isOfGroups)
       .some(({entries}) => entries.some(({who}) => who.submission === submission));
+  }
+
+  private isRealName(name: string): boolean {
+    return this.listedKeys().has(fullNameKey(name)) ||
+      this.journal.runs.some(run => isAmongOtherNames(name, run));
   }
 
   private findNewestWorksheet(lab: number): WorksheetRecord | undefined {
@@ -78,13 +95,12 @@ function isOfGroups({entries}: WorksheetRecord): boolean {
   return entries.length > 0 && entries.every(({participant}) => participant === undefined);
 }
 
-function findHiddenNames(journal: Evidence): ReadonlySet<string> {
+function listSuspectedNames(journal: Evidence): readonly string[] {
   const suspected = [
     ...[...groupNamesByLab(journal).values()].flatMap(listSharedNames),
     ...listHidingWorksheets(journal).flatMap(listOnlyName),
   ].map(name => readableName(name));
-  const names = [...new Set(suspected)].filter(name => !isRealName(name, journal));
-  return new Set([HIDDEN_NAME, ...names]);
+  return [...new Set(suspected)].filter(name => name !== HIDDEN_NAME);
 }
 
 /** Moodle may have shown the names since, so each participant counts with her first one. */
@@ -111,13 +127,10 @@ function listOnlyName(worksheet: WorksheetRecord): readonly string[] {
   return new Set(names).size === 1 && !isFullName(names[0]!) ? names : [];
 }
 
-function isRealName(name: string, {runs, lists}: Evidence): boolean {
-  if (name === HIDDEN_NAME) return false;
+function findListedKeys({runs, lists}: Evidence): ReadonlySet<string> {
   const listed = [...runs, ...lists].flatMap(({members}) => members.flatMap(studentsOf));
-  const listedNames = new Set(listed.flatMap(student => student.name ?? []));
-  const key = fullNameKey(name);
-  return [...listedNames].some(other => fullNameKey(other) === key) ||
-    runs.some(run => isAmongOtherNames(name, run));
+  const names = new Set(listed.flatMap(student => student.name ?? []));
+  return new Set([...names].map(fullNameKey));
 }
 
 /**

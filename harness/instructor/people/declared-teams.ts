@@ -134,7 +134,7 @@ export class DeclaredTeams {
     const isGuess = isSuggested === true || isCarriedOver === true;
     const isKnown = students.length > 0 || named.some(person => this.isInClass(person));
     if (named.length > 1 || isKnown && !isGuess) return undefined;
-    if (byPlatform?.canvasId !== undefined) return undefined;
+    if (byPlatform?.canvasId !== undefined || sighting.hidesMembers) return undefined;
     const teams = this.findNamesakes(name ?? submission, lab);
     const names = teams.map(team => team.name);
     const found = name === undefined

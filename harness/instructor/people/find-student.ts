@@ -54,7 +54,7 @@ export class StudentFinder {
     if (contradiction !== undefined) {
       throw new WrongUse(`${contradiction}. ${this.adviseOn(cells, people)}`);
     }
-    const found = people.map(person => this.describe(person));
+    const found = people.map(person => this.describe(person, lab));
     // A pair's folder may have the name of one member, whom the instructor may mean.
     const mayBeName = first.column !== 'submission' &&
       resolver.resolve({...first, column: 'name'}, context).kind !== 'team';
@@ -66,10 +66,10 @@ export class StudentFinder {
       `${nameList(found.map(({label}) => label))}. Name one by id or e-mail`);
   }
 
-  describe(person: Person): FoundStudent {
+  describe(person: Person, lab?: number): FoundStudent {
     const names = this.namesByPerson.get(person) ?? [];
     const found = {person, who: referenceTo(person, names), label: studentLabel(person, names)};
-    return withChecksum(found, this.people);
+    return withChecksum(found, this.people, lab);
   }
 
   /** A spreadsheet may have turned the id into that of another student. */
@@ -88,10 +88,14 @@ function unknownWord(word: string): WrongUse {
 }
 
 /** The files of an anonymous submission lead to its student once the names are shown. */
-function withChecksum(found: FoundStudent, {owners, anonymity}: People): FoundStudent {
-  const {who} = found;
-  const handIn = [...owners.keys()]
-    .findLast(({submission, digest}) => submission === who.submission && digest !== '');
+function withChecksum(
+  found: FoundStudent, {owners, anonymity}: People, lab: number | undefined,
+): FoundStudent {
+  const {who, person} = found;
+  const handIns = [...owners.keys()]
+    .filter(({submission, digest}) => submission === who.submission && digest !== '')
+    .filter(own => owners.get(own)!.includes(person));
+  const handIn = handIns.findLast(({assignment}) => assignment.at(-1) === lab) ?? handIns.at(-1);
   if (handIn === undefined || !anonymity.hides(handIn)) return found;
   return {...found, who: {...who, checksum: checksumOf(handIn.digest)}};
 }

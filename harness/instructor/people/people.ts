@@ -186,14 +186,18 @@ export class People {
       .map(({person}) => person);
     if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
     if (named.length < 2 || student?.name === undefined) return named;
-    const called = named.filter(person => person.student?.name === student.name);
-    // An anonymous group was called by its own name until its members were known.
-    return called.length === 0 && checksum !== undefined ? this.findRevealed(checksum) : called;
+    // An anonymous group is called by its own name in every lab, so its files say who is meant.
+    const owners = checksum === undefined ? [] : this.findRevealed(checksum, submission);
+    const called = (owners.length > 0 ? owners : named)
+      .filter(person => person.student?.name === student.name);
+    return called.length > 0 ? called : owners;
   }
 
   /** Finds nobody if students of different submissions have handed in these files. */
-  private findRevealed(checksum: string): readonly Person[] {
-    const groups = (this.ownersByChecksum().get(checksum) ?? []).map(([, people]) => people);
+  private findRevealed(checksum: string, submission?: string): readonly Person[] {
+    const groups = (this.ownersByChecksum().get(checksum) ?? [])
+      .filter(([handIn]) => submission === undefined || handIn.submission === submission)
+      .map(([, people]) => people);
     const everybody = [...new Set(groups.flat())];
     return groups.some(group => group.length === everybody.length) ? everybody : [];
   }

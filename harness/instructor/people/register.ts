@@ -111,7 +111,9 @@ export class Register {
       for (const key of [...certain, ...byName]) this.give(key, person);
       const names = [student?.name ?? ''].filter(isFullName);
       if (sighting.students.length < 2) names.push(sighting.name ?? '');
-      for (const name of names) if (fullNameKey(name) !== '') person.fullNames.add(name);
+      for (const name of sighting.hidesMembers ? [] : names) {
+        if (fullNameKey(name) !== '') person.fullNames.add(name);
+      }
       if (certain.length > 0) person.namedIn.add(list);
       if (!sighting.isAbsent) person.handedIn.add(list);
       for (const key of sighting.participantKeys ?? []) person.participantKeys.add(key);

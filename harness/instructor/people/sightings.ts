@@ -45,6 +45,8 @@ export interface Sighting {
   readonly participantKeys?: readonly string[];
   /** True if the names of other downloads have corrected its platform's name or number. */
   readonly wasMisread?: true;
+  /** True if Moodle hides this group's members. Its name then leads to no student. */
+  readonly hidesMembers?: true;
   /** Whether nothing was handed in under this name. */
   readonly isAbsent: boolean;
   /** True if only a similar name suggests these students. */
@@ -110,7 +112,10 @@ export class Sightings {
   private readonly classLists: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
-  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>, anonymity: Anonymity) {
+  constructor(
+    {runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>,
+    private readonly anonymity: Anonymity,
+  ) {
     this.names = new SettledNames({runs, all}, anonymity);
     const classLists = classListsIn(runs);
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
@@ -178,11 +183,13 @@ export class Sightings {
     if (stated === undefined) return sighting;
     const platformName = this.names.settle(stated, submission);
     const {name, number, isForAssignment} = platformName;
+    const hidesMembers =
+      students.length === 0 && this.anonymity.hidesMembers({submission, assignment: labs});
     return {
       ...sighting, byPlatform: studentBy(platformName),
       ...definedFields({name, account: accountKey(platformName)}),
       ...isForAssignment && !isAbsent && {participantKeys: labs.map(lab => `${lab} ${number}`)},
-      ...platformName !== stated && {wasMisread: true},
+      ...platformName !== stated && {wasMisread: true}, ...hidesMembers && {hidesMembers},
     };
   }
 
@@ -214,11 +221,13 @@ export class Sightings {
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */
-  private carriedOver({at}: Mention, claims: readonly Mention[]): Owners {
+  private carriedOver({at, submission, labs = []}: Mention, claims: readonly Mention[]): Owners {
     const {students = []} = claims.findLast(one => one.at <= at) ??
       claims.find(one => one.students.length === 1) ?? {};
     const isInCourse = this.courseBeganAt !== undefined && at > this.courseBeganAt;
-    return students.length === 0 || students.length > 1 && isInCourse
+    const isGroup =
+      students.length > 1 || this.anonymity.hidesMembers({submission, assignment: labs});
+    return students.length === 0 || isGroup && isInCourse
       ? {students: []} : {students, isCarriedOver: true};
   }
 }

@@ -6,12 +6,13 @@ import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import {textOf} from '../grade/reports/html/made-pages';
-import {emailOf, NAMES, printedBy, TrialCourse} from './trial-course';
+import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, TrialPage} from './trial-page';
 
 const SIGNATURE = 'Okafor';
 const GERMAN = ['Teilnehmerin_501', 'Teilnehmerin_502', 'Teilnehmerin_503'];
 const GROUPS = ['Otters_12', 'Seals_13'];
+const TEAMS = ['Otters', 'Otters', 'Seals'];
 const fullName = (who: string): string => `${who}_assignsubmission_file`;
 
 describe('Moodle hides names', () => {
@@ -25,14 +26,14 @@ describe('Moodle hides names', () => {
   afterEach(() => trial.remove());
 
   /** The first three students have handed in. The first two are one group. */
-  function writeWorksheet({hasNames = false, hasGroups = false} = {}): string {
+  function writeWorksheet({hasNames = false, hasGroups = false, groups = TEAMS} = {}): string {
     const header = [
       'Identifier', ...hasNames ? ['Full name', 'Email address'] : [], 'Status',
       ...hasGroups ? ['Group'] : [], 'Grade', 'Maximum Grade', 'Last modified (submission)',
     ];
     const rows = [0, 1, 2].map(n => [
       `Participant ${501 + n}`, ...hasNames ? [NAMES[n], emailOf(n)] : [], 'Submitted for grading',
-      ...hasGroups ? [n < 2 ? 'Otters' : 'Seals'] : [], '', 10, '"10 November 2020, 11:00 AM"',
+      ...hasGroups ? [groups[n]] : [], '', 10, '"10 November 2020, 11:00 AM"',
     ]);
     return trial.write('worksheet.csv', [header, ...rows].join('\n'));
   }
@@ -46,8 +47,8 @@ describe('Moodle hides names', () => {
     return trial.grade(lab, folder, moodle === undefined ? {} : {moodle});
   }
 
-  const giveWorksheet = (moodle: string) =>
-    printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
+  const giveWorksheet = (moodle: string, labs = '1') =>
+    printedBy(() => reportCourse(trial.open(), {labs, moodle}));
   const adjust = (who: string) => printedBy(() =>
     adjustPoints(trial.open(), {student: fullName(who), part: '1', points: '-3', reason: 'Why'}));
   const readLabPage = (lab = 1): string => textOf(trial.read(`results/report/lab-${lab}.html`));
@@ -155,6 +156,51 @@ describe('Moodle hides names', () => {
     });
   });
 
+  describe('in two group assignments, between which two students change places', () => {
+    const groups = ['Otters', 'Seals', 'Otters'];
+    const revealFirst = () => giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true}));
+    const gradeSecond = () => grade(GROUPS, writeWorksheet({hasGroups: true, groups}), 2);
+    const revealSecond = () =>
+      giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true, groups}), '2');
+
+    beforeEach(() => grade(GROUPS, writeWorksheet({hasGroups: true})));
+
+    it('and the first one\'s members keep their adjustment', async () => {
+      await adjust('Otters_12');
+      await revealFirst();
+      await gradeSecond();
+      expect(listTotals()).to.include.members(['s100 6', 's101 6']);
+    });
+
+    it('and an adjustment follows the files of its own lab', async () => {
+      await gradeSecond();
+      await adjust('Otters_12');
+      await revealFirst();
+      await revealSecond();
+      expect(listTotals()).to.have.members(['s100 15', 's101 14', 's102 17']);
+    });
+
+    it('also of a group that had one member before', async () => {
+      await revealFirst();
+      await gradeSecond();
+      expect(readLabPage(2)).not.to.include(NAMES[2]);
+      await revealSecond();
+      expect(listTotals()).to.have.members(['s100 18', 's101 17', 's102 17']);
+    });
+  });
+
+  it('also of groups that the course declares as teams', async () => {
+    const lines = TEAMS.map((team, n) => `${idOf(n)},${team}`);
+    trial.write('course/teams.csv', ['id,team', ...lines].join('\n'));
+    trial.edit({teams: {'1-3': 'teams.csv'}});
+    await grade(GROUPS, writeWorksheet({hasGroups: true}));
+    expect(trial.read('results/moodle-worksheet.csv')).to.match(/501,9,.*502,9,.*503,8,/s);
+    expect(GROUPS.filter(showsCode)).to.deep.equal([]);
+    expect(readLabPage()).not.to.include(NAMES[0]);
+    await giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true}));
+    expect(listTotals()).to.have.members(['s100 9', 's101 9', 's102 8']);
+  });
+
   describe('but not those of', () => {
     const NAMESAKES = ['Wei_501', 'Wei_502'];
 
@@ -168,6 +214,24 @@ describe('Moodle hides names', () => {
       await grade(NAMESAKES);
       await grade([...NAMESAKES, `${NAMES[2]}_503`, `${NAMES[3]}_504`]);
       expect(NAMESAKES.filter(showsCode)).to.deep.equal(NAMESAKES);
+    });
+
+    for (const [hiddenLabs, namedLabs] of [['1', '1-2'], ['1-2', '1']] as const) {
+      it(`a group in labs ${namedLabs}, if only labs ${hiddenLabs} are anonymous`, async () => {
+        const moodle = writeWorksheet({hasGroups: true});
+        trial.handIn(`hidden/${fullName('Otters_12')}`, 9);
+        trial.handIn(`named/${fullName('Whales_14')}`, 8, {version: SIGNATURE});
+        await trial.grade(1, 'hidden', {labs: hiddenLabs, moodle});
+        await trial.grade(1, 'named', {labs: namedLabs});
+        expect(showsCode('Whales_14')).to.equal(true);
+      });
+    }
+
+    it('a listed student who hands in alone beside hidden groups', async () => {
+      await grade(GROUPS, writeWorksheet({hasGroups: true}));
+      await grade([`${NAMES[3]}_604`]);
+      expect(showsCode('_604')).to.equal(true);
+      expect(listTotals()).to.include('s103 9');
     });
 
     it('a named download that comes with the old worksheet', async () => {
