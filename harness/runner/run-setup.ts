@@ -135,9 +135,11 @@ function commandForTest(
 /** Undefined if the run has chosen tests or seeds, because the step's command would drop those. */
 function writeStepCommand(result: ScenarioResult, run: TestRun): string | undefined {
   const {options: {step, grep, id}, words, seeds, subject, judge, lastRun} = run;
-  if (words.includes(MINE) || (step ?? grep ?? id ?? seeds ?? judge ?? lastRun) !== undefined) {
+  if (words.includes(MINE) || (step ?? grep ?? id ?? seeds ?? judge) !== undefined) {
     return undefined;
   }
+  // A watch's screen asks for a save instead.
+  if (lastRun !== undefined && output.isTerminal()) return undefined;
   const {findStepRequest} = require('./test-steps') as typeof import('./test-steps');
   const request = findStepRequest(result);
   const options = subjectOptions(subject.named, subject.namedProgram);
