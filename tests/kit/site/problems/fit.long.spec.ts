@@ -21,7 +21,7 @@ const MUTANTS_PER_LAB = bySize({usual: 1, full: 20});
 
 /** Each card gets a pager, a remark and room for a picture, as a whole lab's run may give it. */
 const MEASURING_SCRIPT = `import {ResultCards} from './result-cards';
-const cards = new ResultCards({progress: {units: []}, unit: {id: '1'}}, {show() {}});
+const cards = new ResultCards({progress: {units: []}, unit: {id: '1'}}, {show() {}, load() {}});
 self.findHiddenParts = problem => {
   picture.hidden = problem.snippet !== undefined;
   problem.remark = 'Look near line 91. A small change there fixed this problem in a trial run.';
