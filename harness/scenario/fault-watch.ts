@@ -11,7 +11,6 @@ import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Observer} from '../world/observer';
 import {counted, cut} from '../world/text-layout';
-import {partsOfKitError} from './kit-error';
 import {isLoop} from './loops';
 import type {NotWrittenYet} from './outcome';
 import {OBJECT} from './scripted-object';
@@ -213,7 +212,10 @@ export class FaultWatch implements Observer {
   effect(box: BoxId, effect: Effect, input: Input): void {
     if (effect.kind !== 'fault') return;
     if (effect.fault === 'not written') throw new NotWrittenFault(missingOf(effect));
-    if (effect.fault === 'kit') throw new LabFailure(partsOfKitError(effect.text));
+    if (effect.fault === 'kit') {
+      const {partsOfKitError} = require('./kit-error') as typeof import('./kit-error');
+      throw new LabFailure(partsOfKitError(effect.text));
+    }
     const {hint} = ruleOf(box, effect, effect.fault);
     throw new LabFailure({
       kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),

@@ -19,7 +19,6 @@ import type {ScenarioDefinition, Scene} from './definition';
 import {explainSafely} from './diagnosis';
 import type {ScheduleSearch} from './every-schedule';
 import {NotWrittenFault} from './fault-watch';
-import {partsOfUnexpected, kitErrorOf} from './kit-error';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
 import type {PrintLog, RunPrints} from './print-log';
@@ -101,6 +100,7 @@ async function runWithoutControl(
     run.budget?.charge(ran.outcome.events);
     return ran;
   } catch (error) {
+    const {kitErrorOf} = require('./kit-error') as typeof import('./kit-error');
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};
   }
@@ -311,6 +311,7 @@ function partsOf(error: unknown, {definition, rig, subject}: FailedRig): Failure
   if (error instanceof HostDied) return hostFailure(error).parts;
   if (!(error instanceof LabFailure)) {
     const {partsOfAssertion} = require('./failed-assertion') as typeof import('./failed-assertion');
+    const {partsOfUnexpected} = require('./kit-error') as typeof import('./kit-error');
     return partsOfAssertion(definition, error, subject) ??
       partsOfUnexpected(definition, error, subject);
   }

@@ -17,7 +17,6 @@ import {mayWrite} from '../system/may-write';
 import {STUDENT_FILES_MS, compilerEnvironment, typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
-import {temporaryFolder} from '../system/temporary-folder';
 import {ABSENT, TEST_MODULES} from '../protocols/given-files';
 import {contractModules} from './subject';
 import type {Subject} from './subject';
@@ -150,7 +149,9 @@ function findReasonToGiveUp(
 
 /** A tsconfig of its own: any folder may be the subject, and `#solution` must lead into it. */
 function writeProject(subject: Subject, options: object, onlyFiles?: readonly string[]): string {
-  const folder = mayWrite(buildFolder) ? buildFolder : temporaryFolder();
+  const folder = mayWrite(buildFolder) ? buildFolder
+    : (require('../system/temporary-folder') as typeof import('../system/temporary-folder'))
+      .temporaryFolder();
   fs.mkdirSync(folder, {recursive: true});
   const name = `${uniqueName('tsconfig')}.${path.basename(subject.folder)}`;
   const project = path.join(folder, `${name}.json`);

@@ -6,7 +6,6 @@
 import type {Log, LogEntry} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
-import {asCode} from '../../../harness/guests/direct/expected-values';
 
 /** This many arguments are too many for one call. */
 const LONG_REQUEST_COUNT = 150_000;
@@ -67,8 +66,8 @@ function expectTerms(
   run.expect('result', isAccepted, true, MATCHES);
   const terms = readTerms(log);
   // A small screen has no room for the state and the call.
-  const situation = `The log had the terms ${asCode(before)}, and got ${asCode(sent)} from index ` +
-    `${prevLogIndex + 1} on.`;
+  const situation = `The log had the terms [${before.join(', ')}], and got [${sent.join(', ')}] ` +
+    `from index ${prevLogIndex + 1} on.`;
   run.expect('the list of terms', terms, after, `${situation} ${explain(terms)}`);
 }
 
