@@ -60,7 +60,7 @@ export class Rig {
     this.conditions = conditionsOf(options, seed);
     const world = this.world = openWorld(options, {...run, seed, conditions: this.conditions});
     // Only a broken rule is looked up, so most runs never load the table.
-    world.isChecked = (rule, form) =>
+    world.isChecked = (rule, form) => run.subject.uncheckedRules?.includes(rule) !== true &&
       (require('./protection') as typeof import('./protection')).checksRule(definition, rule, form);
     const boxes = this.addObject(run);
     const stage = this.stage = this.setStage(run);

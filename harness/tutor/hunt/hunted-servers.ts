@@ -60,7 +60,9 @@ export function serversWith({right, mistakes}: HuntedLab, number: number): Hunte
 
 function subjectOf(builds: Builds): Subject {
   const [file = ''] = Object.values(keepFiles(builds));
-  return {name: 'hunted', folder: path.dirname(file), isUnreadable: true};
+  // Any election would show a cleared vote, so a hunter must bring about the second vote.
+  const uncheckedRules = ['keeps-its-vote'];
+  return {name: 'hunted', folder: path.dirname(file), isUnreadable: true, uncheckedRules};
 }
 
 export async function judgeStory(

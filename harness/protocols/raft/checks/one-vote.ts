@@ -50,16 +50,15 @@ export function oneVote(isChecked = EVERY_RULE): RaftCheck {
         twice(id, term, first, {candidate, atMs, isForLeader: true});
       }
     },
-    crashed({id}) {
-      held.delete(id);
-    },
+    crashed: ({id}) => void held.delete(id),
     booted({id, state, incarnation}, atMs) {
       const vote = told.get(id)?.get(state.currentTerm);
       if (incarnation === 0 || vote === undefined || vote.candidate === state.votedFor) return;
       forgot(id, state, vote, atMs);
     },
     inputDone({id, state: {currentTerm, votedFor}}, atMs) {
-      if (votedFor === null) expectNoVote(id, currentTerm, told.get(id)?.get(currentTerm), atMs);
+      const vote = votedFor === null ? told.get(id)?.get(currentTerm) : undefined;
+      if (vote !== undefined && isChecked('keeps-its-vote')) cleared(id, currentTerm, vote, atMs);
     },
     sent(server, to, message, atMs) {
       if (message.type === 'RequestVoteResults' && message.voteGranted) {
@@ -86,9 +85,8 @@ function forgot(
   });
 }
 
-function expectNoVote(voter: ServerId, term: number, vote: Vote | undefined, atMs: number): void {
-  if (vote === undefined) return;
-  refuse(`${voter} has votedFor null in term ${term}, though it voted for ` +
+function cleared(voter: ServerId, term: number, vote: Vote, atMs: number): never {
+  return refuse(`${voter} has votedFor null in term ${term}, though it voted for ` +
     `${vote.candidate} in that term — a vote holds for the whole term.`, [
     {who: voter, what: `voted for ${vote.candidate} in term ${term}`, atMs: vote.atMs},
     {who: voter, what: 'set votedFor to null', atMs},
