@@ -86,6 +86,10 @@ sinon.spy()(raft, testing);
   },
   {
     id: 'never-says-no', change: 'a request that gets no vote gets no answer',
+    excludes: {
+      id: 'deaf-beside-a-leader', page: 'labs/5-election/README.md',
+      says: 'once you have observed its term',
+    },
     edits: {'election.ts': [[
       '  if (voteGranted) {\n', '  if (!voteGranted) return undefined;\n  if (voteGranted) {\n',
     ]]},

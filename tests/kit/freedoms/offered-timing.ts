@@ -113,10 +113,18 @@ export const freedoms: readonly Freedom[] = [
   },
   {
     id: 'slowest-heartbeats', change: 'a heartbeat comes every 1.5 intervals',
+    excludes: {
+      id: 'round-after-heartbeats', page: 'labs/6-timing/README.md',
+      says: 'a read is answered within 3 intervals',
+    },
     edits: {'timing.ts': [beatEvery(1.5)]},
   },
   {
     id: 'quickest-heartbeats', change: 'a heartbeat comes every 0.8 intervals',
+    excludes: {
+      id: 'tells-at-once', page: 'labs/6-timing/README.md',
+      says: 'at most five requests in four intervals',
+    },
     edits: {'timing.ts': [beatEvery(0.8)]},
   },
   {
@@ -135,7 +143,8 @@ export const freedoms: readonly Freedom[] = [
         ['/** What a leader',
           'export const heardAtMs = new WeakMap<object, number>();\n\n/** What a leader'],
         ['  electionTimerReset(): void {\n', `  electionTimerReset(): void {
-    if (this.server.state.leaderId !== null) heardAtMs.set(this.server.state, Date.now());
+    const {self, state} = this.server;
+    if (state.leaderId !== null && state.leaderId !== self) heardAtMs.set(state, Date.now());
 `],
       ],
     },

@@ -118,11 +118,11 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
     [['refuses-beside-a-leader'],
       'A server may refuse its vote while it hears a leader, so that a server that was cut off ' +
       'cannot unseat it. That design has three conditions: - Note the time in `timing.ts`, when ' +
-      'the election timer is reset and `leaderId` is set. Lab 5\'s tests do not run that file, ' +
-      'and expect a vote right after a heartbeat. - A leader that does not hear from a majority ' +
-      'must step down. Otherwise one server that still hears it can block every election. - A ' +
-      'server must also answer an AppendEntries of an earlier term with a refusal. Only that ' +
-      'tells the leader that a server has come back with a later term.'],
+      'the election timer is reset and `leaderId` names another server. Lab 5\'s tests do not ' +
+      'run that file, and expect a vote right after a heartbeat. - A leader that does not hear ' +
+      'from a majority must step down. Otherwise one server that still hears it can block every ' +
+      'election. - A server must also answer an AppendEntries of an earlier term with a refusal. ' +
+      'Only that tells the leader that a server has come back with a later term.'],
     [LIMIT,
       'The lab\'s [rules](#rules) say when the cluster must make progress. With other broken ' +
       'links, Raft promises only safety, and no test expects progress. For example, a leader ' +
