@@ -117,6 +117,7 @@ export class Editor {
    * the old text.
    */
   refresh(): void {
+    this.refreshClosedFiles();
     if (this.name === undefined) return;
     const text = this.work.texts[this.name];
     if (text === undefined) {
@@ -124,14 +125,8 @@ export class Editor {
       void this.open(this.tabs[0]!);
       return;
     }
-    const {state} = this.view;
-    const insert = state.toText(text);
-    if (insert.eq(state.doc)) return;
-    this.view.dispatch({
-      changes: {from: 0, to: state.doc.length, insert},
-      selection: {anchor: Math.min(state.selection.main.head, insert.length)},
-      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
-    });
+    const replacement = replaceText(this.view.state, text);
+    if (replacement !== undefined) this.view.dispatch(replacement);
   }
 
   async open(path: string): Promise<void> {
@@ -147,6 +142,15 @@ export class Editor {
     if (this.view.state.selection.main.head > 0) this.scrollToCursor();
     if (!this.tabs.includes(path)) this.tabs = [...this.tabs, path];
     byId('tabs').replaceChildren(...this.tabs.map(tab => this.createTab(tab)));
+  }
+
+  /** A closed file needs each replacement too, or one Ctrl+Z would take several back. */
+  private refreshClosedFiles(): void {
+    for (const [path, state] of this.statesByPath) {
+      const name = nameInSkeleton(path);
+      const text = name === undefined || path === this.path ? undefined : this.work.texts[name];
+      if (text !== undefined) this.statesByPath.set(path, replaceText(state, text)?.state ?? state);
+    }
   }
 
   private scrollTo(position: number, y: 'start' | 'nearest'): void {
@@ -186,6 +190,17 @@ export class Editor {
       if (docChanged && !isRemote) this.work.edit(name, state.doc.toString());
     });
   }
+}
+
+/** Returns undefined if the state has this text already. */
+function replaceText(state: EditorState, text: string): Transaction | undefined {
+  const insert = state.toText(text);
+  if (insert.eq(state.doc)) return undefined;
+  return state.update({
+    changes: {from: 0, to: state.doc.length, insert},
+    selection: {anchor: Math.min(state.selection.main.head, insert.length)},
+    annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
+  });
 }
 
 function nameInSkeleton(path: string): string | undefined {

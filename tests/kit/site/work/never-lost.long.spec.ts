@@ -40,6 +40,11 @@ const ROUNDS = bySize({usual: 6, full: 12});
 /** With this seed, the usual session has every kind of action. */
 const SESSIONS = fc.sample(fc.array(ROUND, {minLength: ROUNDS, maxLength: ROUNDS}),
   {seed: 126, numRuns: bySize({usual: 1, full: 8})});
+/** A backup and then a restore replace a file that is not open. */
+const CLOSED_FILE: Action[] = [
+  {kind: 'paste', choice: 1}, {kind: 'type', choice: 1}, {kind: 'change the file', choice: 1},
+  {kind: 'take a backup', choice: 0}, {kind: 'restore', choice: 0}, {kind: 'undo', choice: 0},
+];
 
 class Session {
   private name: string = NAMES[0];
@@ -155,8 +160,8 @@ describe('a student loses no work on the site', () => {
     host?.close();
   });
 
-  for (const [number, rounds] of SESSIONS.entries()) {
-    it(`in random session ${number + 1}`, async () => {
+  for (const [number, rounds] of [[CLOSED_FILE], ...SESSIONS].entries()) {
+    it(number === 0 ? 'in a closed file' : `in random session ${number}`, async () => {
       const context = await browser.newContext({reducedMotion: 'reduce'});
       const visit = () => Student.visit(context, `${host.address}/zips/labs.html#lab-1/2`);
       const otherTab = await visit();
