@@ -95,7 +95,9 @@ function withChecksum(
   const handIns = [...owners.keys()]
     .filter(({submission, digest}) => submission === who.submission && digest !== '')
     .filter(own => owners.get(own)!.includes(person));
-  const handIn = handIns.findLast(({assignment}) => assignment.at(-1) === lab) ?? handIns.at(-1);
+  const ofLab = handIns.filter(({assignment}) => assignment.some(number => number === lab));
+  const handIn = ofLab.findLast(({assignment}) => assignment.at(-1) === lab) ??
+    ofLab.at(-1) ?? handIns.at(-1);
   if (handIn === undefined || !anonymity.hides(handIn)) return found;
   return {...found, who: {...who, checksum: checksumOf(handIn.digest)}};
 }

@@ -189,6 +189,19 @@ describe('Moodle hides names', () => {
     });
   });
 
+  it('and an adjustment of an assignment\'s lower lab reaches that lab\'s members', async () => {
+    const groups = ['Otters', 'Seals', 'Otters'];
+    for (const [n, who] of GROUPS.entries()) trial.handIn(`first/${fullName(who)}`, 9 - n);
+    await trial.grade(1, 'first', {labs: '1-2', moodle: writeWorksheet({hasGroups: true})});
+    await grade(GROUPS, writeWorksheet({hasGroups: true, groups}), 3);
+    await adjust('Otters_12');
+    await giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true}), '1-2');
+    await giveWorksheet(writeWorksheet({hasNames: true, hasGroups: true, groups}), '3');
+    const adjusted = pointsByStudent(currentGrades(trial.open()))
+      .filter(({grade: {adjustments = []}}) => adjustments.length > 0);
+    expect(adjusted.map(({who}) => who.student?.id)).to.have.members(['s100', 's101']);
+  });
+
   it('also of groups that the course declares as teams', async () => {
     const lines = TEAMS.map((team, n) => `${idOf(n)},${team}`);
     trial.write('course/teams.csv', ['id,team', ...lines].join('\n'));
