@@ -76,6 +76,17 @@ const WRITTEN_BY_SYSTEM = [
   },
 ];
 
+/** These trust the type that a listing gives, and on Windows that can be wrong. */
+const LISTINGS = [
+  ':matches(Identifier[name="withFileTypes"], Literal[value="withFileTypes"])',
+  'MemberExpression[property.name=/^(opendir|glob)(Sync)?$/]',
+  'ImportDeclaration[source.value=/^(node:)?fs/]' +
+    ' > ImportSpecifier[imported.name=/^(opendir|glob)/]',
+].map(selector => ({
+  selector,
+  message: 'Use readFolder of system/folder-entries.ts: it tells OneDrive\'s files from links.',
+}));
+
 /** Code tells failures and acts apart by data, because sentences may change. */
 const NAMED = [
   {
@@ -179,9 +190,10 @@ const BLOCKS = [
     ignores: ['harness/system/**'],
     rules: {
       'no-restricted-properties': ['error', ...BY_SYSTEM],
-      'no-restricted-syntax': ['error', ...WRITTEN_BY_SYSTEM, ...NAMED],
+      'no-restricted-syntax': ['error', ...WRITTEN_BY_SYSTEM, ...LISTINGS, ...NAMED],
     },
   },
+  {files: ['harness/system/**'], rules: {'no-restricted-syntax': ['error', ...LISTINGS]}},
   {
     files: ['harness/**'],
     // The benchmark's rows are named after the scripts that it times.

@@ -44,9 +44,9 @@ function finishUpdate(root) {
  */
 function addMissingFiles(from, to, folder) {
   fs.mkdirSync(path.join(to, folder), {recursive: true});
-  return fs.readdirSync(path.join(from, folder), {withFileTypes: true}).flatMap(entry => {
-    const name = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return addMissingFiles(from, to, name);
+  return fs.readdirSync(path.join(from, folder)).flatMap(entry => {
+    const name = `${folder}/${entry}`;
+    if (fs.lstatSync(path.join(from, name)).isDirectory()) return addMissingFiles(from, to, name);
     if (fs.existsSync(path.join(to, name))) return [];
     fs.copyFileSync(path.join(from, name), path.join(to, name), fs.constants.COPYFILE_EXCL);
     return [name];

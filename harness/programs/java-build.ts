@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../system/folder-entries';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import type {Words} from './command-line';
@@ -74,7 +75,7 @@ export function explainJavaBuild(
 ): readonly string[] {
   const errors = listJavaErrors(output);
   if (errors.length === 0) return [];
-  const subfolders = fs.readdirSync(sources, {withFileTypes: true})
+  const subfolders = readFolder(sources)
     .filter(entry => entry.isDirectory()).map(({name}) => name);
   const advice = adviseOnLayout(output, {textsByName: readJavaFiles(copy), subfolders});
   return advice === undefined ? errors : [...errors, advice];

@@ -6,6 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder, userFolder} from '../host/folders.js';
+import {readFolder} from '../system/folder-entries';
 import {mayWrite} from '../system/may-write';
 import {shellWord} from '../system/shell-option';
 
@@ -32,7 +33,7 @@ export function isInOwnFolder(file: string): boolean {
 function isLocked(folder: string): boolean {
   if (!mayWrite(folder)) return true;
   if (!fs.statSync(folder, {throwIfNoEntry: false})?.isDirectory()) return false;
-  return fs.readdirSync(folder, {withFileTypes: true}).some(entry => {
+  return readFolder(folder).some(entry => {
     const inner = path.join(folder, entry.name);
     return entry.isDirectory() ? isLocked(inner) : !mayWrite(inner);
   });

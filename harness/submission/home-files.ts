@@ -7,7 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Subject} from '../scenario/subject';
-import {statsOf} from '../system/folder-entries';
+import {readFolder, statsOf} from '../system/folder-entries';
 import {
   GRADED_FOLDERS, isInWarmUp, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver,
   whyRefused,
@@ -93,7 +93,7 @@ export function submissionWarnings(
 
 /** Lists the graded folders. Any other folder is one entry. */
 function entriesBelow(top: string, inside: string): readonly Entry[] {
-  const found = fs.readdirSync(path.join(top, inside), {withFileTypes: true});
+  const found = readFolder(path.join(top, inside));
   return found.filter(({name}) => !LEFT_BY_TOOLS.test(name) && !LEFT_BY_KIT.test(name))
     .filter(({name}) => !isSideFile(name))
     .filter(({name}) => !(PROGRAM_FOLDERS.has(inside) && BUILT.test(name)))

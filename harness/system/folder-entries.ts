@@ -1,8 +1,7 @@
 /**
- * Lists a folder in which people edit files.
+ * Lists folders.
  *
- * Promises: every entry is a file or a folder, or a link to one, and no folder has the name of a
- * TypeScript file. Editors' lock files, links to nowhere, loops of links and pipes are left out.
+ * Hides: on Windows, a listing can call each file and folder that OneDrive has synced a link.
  * Read next: source-names.ts.
  */
 import fs from 'node:fs';
@@ -14,9 +13,34 @@ export interface FolderEntry {
   isFile(): boolean;
 }
 
+/** Lists all that is in a folder. Only a real link is called a link. */
+export function readFolder(folder: string): fs.Dirent[] {
+  // eslint-disable-next-line no-restricted-syntax -- This is the one listing with types.
+  return fs.readdirSync(folder, {withFileTypes: true}).map(entry => {
+    const stats = entry.isSymbolicLink() && ownStatsOf(path.join(folder, entry.name));
+    return !stats ? entry : Object.assign(entry, {
+      isFile: () => stats.isFile(),
+      isDirectory: () => stats.isDirectory(),
+      isSymbolicLink: () => stats.isSymbolicLink(),
+    });
+  });
+}
+
+/** Lists all that is below a folder, and follows no link. A folder comes before its contents. */
+export function readFolderDeep(folder: string): readonly fs.Dirent[] {
+  return readFolder(folder).flatMap(entry =>
+    (entry.isDirectory() ? [entry, ...readFolderDeep(path.join(folder, entry.name))] : entry));
+}
+
+/**
+ * Lists a folder in which people edit files.
+ *
+ * Every entry is a file or a folder, or a link to one, and no folder has the name of a TypeScript
+ * file. Editors' lock files, links to nowhere, loops of links and pipes are left out.
+ */
 export function listFolder(folder: string): readonly FolderEntry[] {
   const entries: FolderEntry[] = [];
-  for (const found of fs.readdirSync(folder, {withFileTypes: true})) {
+  for (const found of readFolder(folder)) {
     const {name} = found;
     if (isSideFile(name)) continue;
     const target = found.isSymbolicLink() ? statsOf(path.join(folder, name)) : found;
@@ -53,6 +77,14 @@ function leadsBack(folder: string, outer: readonly string[]): boolean {
 export function statsOf(place: string): fs.Stats | undefined {
   try {
     return fs.statSync(place);
+  } catch {
+    return undefined;
+  }
+}
+
+function ownStatsOf(place: string): fs.Stats | undefined {
+  try {
+    return fs.lstatSync(place);
   } catch {
     return undefined;
   }

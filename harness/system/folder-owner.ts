@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import {exitOnSignals} from './exit-on-signals.js';
+import {readFolder} from './folder-entries';
 
 const ROOT = 0;
 const {O_NOFOLLOW, O_NONBLOCK, O_RDONLY} = fs.constants;
@@ -50,7 +51,7 @@ function giveAway(file: string, top: fs.Stats, sinceMs: number): readonly string
     if (!stats.isDirectory()) return [];
     // This path leads to the opened folder, even if its name has become a link.
     const opened = `/proc/self/fd/${descriptor}`;
-    return fs.readdirSync(opened, {withFileTypes: true})
+    return readFolder(opened)
       .filter(entry => entry.isFile() || entry.isDirectory())
       .flatMap(entry => giveAway(`${opened}/${entry.name}`, top, sinceMs));
   } catch (error) {

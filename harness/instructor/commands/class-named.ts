@@ -7,6 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
 import {listTestUploads, strayIn, submissionsIn} from '../grader/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
@@ -133,7 +134,7 @@ function howToName(files: readonly string[]): string | undefined {
 function isClass(place: string): boolean {
   try {
     return fs.lstatSync(place).isDirectory() &&
-      downloadsIn(place, fs.readdirSync(place, {withFileTypes: true})).length > 1;
+      downloadsIn(place, readFolder(place)).length > 1;
   } catch {
     // A folder that cannot be read is refused when it is graded.
     return false;

@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../system/folder-entries';
 import {downloadsIn} from '../grader/intake/downloads';
 import {isArchive, stemOf} from '../grader/intake/open-file-tree';
 import type {Submission} from '../grader/intake/submission';
@@ -76,7 +77,7 @@ export async function openDownload(
 function oneSubmission(named: string, fileNames: string | undefined): Download {
   const place = path.resolve(named);
   const [folder, own] = [path.dirname(place), path.basename(place)];
-  const entries = fs.readdirSync(folder, {withFileTypes: true}).filter(({name}) => name === own);
+  const entries = readFolder(folder).filter(({name}) => name === own);
   const [alone = {name: stemOf(own).normalize('NFC'), path: place}] =
     downloadsIn(folder, entries, fileNames);
   if (!NOBODYS_NAME.test(alone.name)) return {folder, alone, notes: []};
@@ -109,6 +110,6 @@ function classIn(folder: string, fileNames: string | undefined): string {
 }
 
 function visibleEntries(folder: string): readonly fs.Dirent[] {
-  return fs.readdirSync(folder, {withFileTypes: true})
+  return readFolder(folder)
     .filter(({name}) => !name.startsWith('.') && name !== '__MACOSX');
 }

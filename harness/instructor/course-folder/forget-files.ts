@@ -9,6 +9,7 @@
 import {Zip, ZipDeflate} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../system/folder-entries';
 import {downloadsIn} from '../grader/intake/downloads';
 import {estimateMarkOf} from '../grader/intake/platforms/pushes';
 import {readJson} from '../points/json-text';
@@ -105,7 +106,7 @@ function forgetBelow(folder: string, forgetting: Forgetting): readonly string[] 
 
 /** A folder comes before its contents, so the caller may remove it. Links are not followed. */
 function* walkCourse(folder: string): Generator<string> {
-  for (const entry of fs.readdirSync(folder, {withFileTypes: true})) {
+  for (const entry of readFolder(folder)) {
     const place = path.join(folder, entry.name);
     const isPlain = entry.isFile() || entry.isDirectory();
     if (!isPlain || CODE_FOLDERS.has(entry.name) || !fs.existsSync(place)) continue;
@@ -124,7 +125,7 @@ function isNamedAfter(name: string, {submissions}: SoughtStudent): boolean {
 
 /** Some platforms keep a submission as several files with long names. */
 function forgetUploads(folder: string, {student, fileNames}: Forgetting): readonly string[] {
-  const files = downloadsIn(folder, fs.readdirSync(folder, {withFileTypes: true}), fileNames)
+  const files = downloadsIn(folder, readFolder(folder), fileNames)
     .filter(({name}) => !student.ofOthers.has(name))
     .filter(({name, platformName}) => student.isCalled(name) ||
       isFullName(platformName?.name ?? '') && student.isCalled(platformName!.name!))

@@ -8,7 +8,7 @@ import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
 import {allLabs, needsOf} from '../../scenario/labs';
-import {listFilesDeep} from '../../system/folder-entries';
+import {listFilesDeep, readFolderDeep} from '../../system/folder-entries';
 import {isFolder, rename} from '../../system/held-files.js';
 import {setAside} from '../../system/others-files';
 import {removeFolder} from '../../system/remove-folder.js';
@@ -169,7 +169,7 @@ export function isSamplesFolder(folder: string): boolean {
 
 function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
   if (!isFolder(folder)) return false;
-  const files = fs.readdirSync(folder, {recursive: true, withFileTypes: true})
+  const files = readFolderDeep(folder)
     .filter(entry => entry.isFile());
   return files.length === samples.size && [...samples].every(([name, content]) => {
     const file = path.join(folder, name);

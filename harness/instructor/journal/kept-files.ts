@@ -11,7 +11,7 @@ import path from 'node:path';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {whyPassedOver} from '../../submission/file-rule';
-import {listFilesDeep} from '../../system/folder-entries';
+import {listFilesDeep, readFolderDeep} from '../../system/folder-entries';
 import {rename, uniqueName} from '../../system/held-files.js';
 import {setAside} from '../../system/others-files';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
@@ -71,7 +71,7 @@ export function readKeptFiles(keptFolder: string, checksum = ''): GradedTexts | 
   const folder = path.join(keptFolder, checksum);
   if (!/^\w+$/.test(checksum) || !fs.existsSync(path.join(folder, RECEIPT_FILE))) return undefined;
   const texts = new Map<string, Buffer>();
-  for (const entry of fs.readdirSync(folder, {recursive: true, withFileTypes: true})) {
+  for (const entry of readFolderDeep(folder)) {
     const file = path.join(entry.parentPath, entry.name);
     const name = path.relative(folder, file).replaceAll(path.sep, '/');
     const isCode = entry.isFile() && whyPassedOver(name) === undefined;

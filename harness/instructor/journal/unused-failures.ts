@@ -4,8 +4,8 @@
  * Promises: a damaged line keeps its file, and so does a draft or a conflicted copy of the journal.
  * Read next: failure-files.ts.
  */
-import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../system/folder-entries';
 import {listFailureChecksums, removeFailures} from './failure-files';
 import {wholeLinesIn} from './journal-lines';
 
@@ -15,7 +15,7 @@ const NAMED_FILE = /"failures":\{"checksum":"([\da-f]+)"/;
 export function removeUnusedFailures(folder: string): void {
   const present = listFailureChecksums(folder);
   if (present.length === 0) return removeFailures(folder, []);
-  const journals = fs.readdirSync(folder, {withFileTypes: true})
+  const journals = readFolder(folder)
     .filter(entry => !entry.isDirectory() && entry.name.includes('.jsonl'))
     .map(entry => path.join(folder, entry.name));
   const named = readFailureChecksums(journals);

@@ -8,7 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {readCacheFile} from '../../system/cache-file.js';
-import {statsOf} from '../../system/folder-entries';
+import {readFolder, statsOf} from '../../system/folder-entries';
 import type {Grade} from '../points/grade';
 import {fileNames} from './formats/plain-text';
 import {fileNamesOf} from './html/file-names';
@@ -63,7 +63,7 @@ export function ownReports(outFolder: string): OwnFiles {
 export function listReportPlaces(folder: string): readonly string[] {
   if (statsOf(folder)?.isDirectory() !== true) return [];
   const folders = [...REPORT_FOLDERS, FORMER, REPLAYS];
-  return fs.readdirSync(folder, {withFileTypes: true}).flatMap(entry => {
+  return readFolder(folder).flatMap(entry => {
     const {name} = entry;
     const isSearched = folders.includes(name) && statsOf(path.join(folder, name))?.isDirectory();
     if (isSearched) return listFilesBelow(folder, name);
@@ -72,7 +72,7 @@ export function listReportPlaces(folder: string): readonly string[] {
 }
 
 export function listFilesBelow(folder: string, inner: string): readonly string[] {
-  return fs.readdirSync(path.join(folder, inner), {withFileTypes: true}).flatMap(entry => {
+  return readFolder(path.join(folder, inner)).flatMap(entry => {
     const name = `${inner}/${entry.name}`;
     return entry.isDirectory() ? listFilesBelow(folder, name) : [name];
   });

@@ -13,6 +13,7 @@ import path from 'node:path';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {clearReports} from '../../instructor/reports/reports';
+import {readFolderDeep} from '../../system/folder-entries';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {runUserGit} from '../../system/user-git';
@@ -104,7 +105,7 @@ export function runMeasured(preload: string, words: readonly string[]): NodeJS.R
 }
 
 function timesOfFiles(folder: string): ReadonlyMap<string, number> {
-  const files = fs.readdirSync(folder, {recursive: true, withFileTypes: true})
+  const files = readFolderDeep(folder)
     .filter(entry => entry.isFile()).map(entry => path.join(entry.parentPath, entry.name));
   return new Map(files.map(file => [file, fs.statSync(file).mtimeMs]));
 }

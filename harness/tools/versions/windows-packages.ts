@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
+import {readFolder} from '../../system/folder-entries';
 import {downloadPackage} from './package-download';
 
 interface LockedPackage {
@@ -39,7 +40,7 @@ function isForWindows({dev = false, os = ['win32'], cpu = ['x64']}: LockedPackag
 /** The packages inside a package have entries of their own in the lock file. */
 function linkPackage(from: string, to: string): void {
   fs.mkdirSync(to, {recursive: true});
-  for (const entry of fs.readdirSync(from, {withFileTypes: true})) {
+  for (const entry of readFolder(from)) {
     const [source, target] = [path.join(from, entry.name), path.join(to, entry.name)];
     if (!entry.isDirectory()) linkOrCopy(source, target);
     else if (entry.name !== 'node_modules') linkPackage(source, target);

@@ -8,6 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../../system/folder-entries';
 import {downloadsIn, namesOf} from './downloads';
 import {isArchive, isForeignArchive, stemOf} from './open-file-tree';
 import {labelsIn} from './platforms/labels';
@@ -58,7 +59,7 @@ export function strayIn(folder: string, pattern?: string, records?: Records): re
 export function submissionAt(place: string): Submission {
   const alone = {name: path.basename(place), path: place};
   if (!fs.statSync(place).isDirectory()) return alone;
-  const own = fs.readdirSync(path.dirname(place), {withFileTypes: true})
+  const own = readFolder(path.dirname(place))
     .filter(({name}) => name === alone.name);
   const [download] = downloadsIn(path.dirname(place), own);
   if (download !== undefined) return {...download, ...alone};
@@ -72,7 +73,7 @@ export function readWithRecords(
   alone: Submission, pattern: string | undefined, records: Records,
 ): Submission {
   const [folder, own] = [path.dirname(alone.path), path.basename(alone.path)];
-  const entries = fs.readdirSync(folder, {withFileTypes: true}).filter(({name}) => name === own);
+  const entries = readFolder(folder).filter(({name}) => name === own);
   const [download] = downloadsIn(folder, entries, pattern, records);
   const platformName = labelsIn(folder, [own], records).get(own);
   return download ?? {...alone, ...platformName && {platformName}};
@@ -101,7 +102,7 @@ interface Sorted {
 }
 
 function sorted(folder: string, pattern?: string, records?: Records): Sorted {
-  const entries = fs.readdirSync(folder, {withFileTypes: true})
+  const entries = readFolder(folder)
     .filter(({name}) => !name.startsWith('.'));
   const downloads = downloadsIn(folder, entries, pattern, records);
   const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = [], copies = []}) =>

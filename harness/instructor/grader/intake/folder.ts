@@ -12,6 +12,7 @@ import {EntryCount, isArchive, isSkipped} from '../../../submission/intake/file-
 import type {HandedIn, FileTree} from '../../../submission/intake/file-tree';
 import {isNearCode} from '../../../submission/intake/near-names';
 import {Refused, refusalFrom} from '../../../submission/intake/refused';
+import {readFolder} from '../../../system/folder-entries';
 
 const DEPTH_MOST = 8;
 const HARD_LINK = 'a hard link (a file with several names)';
@@ -51,7 +52,7 @@ export class Folder implements FileTree {
 
   private entriesOf(inside: string, items: HandedIn[]): readonly fs.Dirent[] {
     try {
-      return fs.readdirSync(path.join(this.folder, inside), {withFileTypes: true})
+      return readFolder(path.join(this.folder, inside))
         .sort((a, b) => (a.name < b.name ? -1 : 1));
     } catch (error) {
       if (inside === '') throw refusalFrom(error, 'the folder cannot be read');

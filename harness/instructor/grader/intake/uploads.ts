@@ -10,6 +10,7 @@ import type {GradedTexts} from '../../../submission/checksum';
 import {shownName} from '../../../submission/intake/choose';
 import {ARCHIVE_BYTES_MOST, megabytes} from '../../../submission/intake/file-tree';
 import type {HandedIn, FileTree} from '../../../submission/intake/file-tree';
+import {readFolder} from '../../../system/folder-entries';
 import {describeFile, Folder, readCapped} from './folder';
 import {isArchive, openFileTree, openNested} from './open-file-tree';
 import {Refused, refusalFrom} from '../../../submission/intake/refused';
@@ -68,7 +69,7 @@ export function archivesIn(folder: string): readonly Upload[] {
 
 function entriesOf(folder: string): readonly fs.Dirent[] {
   try {
-    return fs.readdirSync(folder, {withFileTypes: true});
+    return readFolder(folder);
   } catch (error) {
     throw refusalFrom(error, 'the folder cannot be read');
   }

@@ -16,6 +16,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {readFolderDeep} from '../../../system/folder-entries';
 import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {rename} from '../../../system/held-files.js';
 import {listProcFolder, ownPidNamespace, readProcFile} from '../../../system/proc-files';
@@ -112,7 +113,7 @@ export class Place {
 
 /** Files may have come from where only the grader reads, or be made with a strict umask. */
 export function makeReadable(folder: string): void {
-  const entries = fs.readdirSync(folder, {recursive: true, withFileTypes: true});
+  const entries = readFolderDeep(folder);
   for (const entry of entries) {
     if (entry.isSymbolicLink()) continue;
     const file = path.join(entry.parentPath, entry.name);

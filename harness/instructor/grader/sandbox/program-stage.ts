@@ -22,6 +22,7 @@ import {ProgramHost} from '../../../programs/program-host';
 import {versionCommand} from '../../../programs/versions';
 import type {Subject} from '../../../scenario/subject';
 import {copyFolder} from '../../../system/copy-folder';
+import {readFolder} from '../../../system/folder-entries';
 import {decodeSavedText} from '../../../system/saved-text';
 import {WrongUse} from '../../../system/wrong-use';
 import type {SandboxReport} from '../../points/grade';
@@ -259,7 +260,7 @@ export function readSources(folder: string, prefix = ''): Record<string, string>
 }
 
 function removeTopFiles(folder: string): void {
-  for (const entry of fs.readdirSync(folder, {withFileTypes: true})) {
+  for (const entry of readFolder(folder)) {
     if (entry.isFile()) fs.unlinkSync(path.join(folder, entry.name));
   }
 }

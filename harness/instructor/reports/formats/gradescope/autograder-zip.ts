@@ -11,6 +11,7 @@ import type {Zippable} from 'fflate';
 import {isUtf8} from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
+import {readFolder} from '../../../../system/folder-entries';
 import {allCourseTests} from '../../../handout/course-test-files';
 import {kitLockText, LOCK_FILE} from '../../../handout/kit-lock';
 import {root} from '../../../../host/register.js';
@@ -45,7 +46,7 @@ export function autograderZip(settings: AutograderSettings): Buffer {
 
 /** From the kit's own folder, with '/'. */
 function filesBelow(folder: string): readonly string[] {
-  return fs.readdirSync(path.join(root, folder), {withFileTypes: true})
+  return readFolder(path.join(root, folder))
     .map(entry => ({entry, name: `${folder}/${entry.name}`}))
     .filter(({name}) => !LEFT_OUT.test(name))
     .flatMap(({entry, name}) => {
