@@ -101,8 +101,7 @@ export const FRESH_ENDPOINT: Rule = {
   ifIntact: ARRIVES,
 };
 
-/** @public */
-export const DEAD_ENDPOINT: Rule = {
+const DEAD_ENDPOINT: Rule = {
   id: 'network-former-endpoint-is-dead',
   rule: 'an endpoint that was replaced must not send or receive',
   why: 'The process that held the endpoint has crashed. If its messages were still sent, one ' +

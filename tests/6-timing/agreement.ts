@@ -49,12 +49,8 @@ export function expectNextIn(cluster: TimedCluster, indexes: Indexes, command: C
   expectNext(before, found, command);
 }
 
-/**
- * A command took the place right behind another one, in the same leader's log.
- *
- * @public
- */
-export function expectNext(before: number, found: number, command: Command): void {
+/** A command took the place right behind another one, in the same leader's log. */
+function expectNext(before: number, found: number, command: Command): void {
   if (found !== before + 1) throw new LabFailure(describeGap({before, found}, command));
 }
 

@@ -26,6 +26,7 @@ const VERSIONS = [
   {release: '837bfbce', archive: 'reference', folder: ''},
   {release: 'de28e06d', archive: 'reference', folder: ''},
   {release: 'e1ceed97', archive: 'reference', folder: ''},
+  {release: '6626916c', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;

@@ -9,16 +9,27 @@ import {root} from '../../../../harness/host/register.js';
 import {EXIT_LINES, PARSER_LINES, makeFolderForLines} from '../exit-lines';
 import {commandNames, commandOfLine, linesFor, programIn, scriptsIn, takenFrom} from
   '../taken-lines';
+import type {TakenLine} from '../taken-lines';
 import type {Release} from './release';
 
 export function writeCommands(release: Release, file: string): void {
   const lines = linesFor(programIn(release.folder))
-    .map(line => `  ${JSON.stringify(takenFrom(programIn(release.folder), line))}`);
+    .map(line => `  ${JSON.stringify(take(release, line))}`);
   const scripts = JSON.stringify(scriptsIn(release.folder), undefined, 1);
   const codes = recordExitCodes(release);
   fs.writeFileSync(file, `{"scripts": ${scripts},\n` +
     `"exitCodes": ${JSON.stringify(codes, undefined, 1)},\n` +
     `"lines": [\n${lines.join(',\n')}\n]}\n`);
+}
+
+/** A line gives its option twice. If the release refuses that, the option is given once. */
+function take({folder}: Release, line: string): TakenLine {
+  try {
+    return takenFrom(programIn(folder), line);
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== 'WrongUse') throw error;
+    return takenFrom(programIn(folder), line.replace(/ \S+ two$/, ''));
+  }
 }
 
 function recordExitCodes(release: Release): Record<string, number | null> {
