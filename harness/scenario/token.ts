@@ -24,6 +24,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.8.0', []],
   ['0.9.0', []],
   ['0.10.0', []],
+  ['0.11.0', []],
 ]);
 
 const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;

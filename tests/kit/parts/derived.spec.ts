@@ -197,7 +197,9 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
-    const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', kitVersion()];
+    const since11 = ['0.11.0', kitVersion()];
+    const since10 = ['0.10.0', ...since11];
+    const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', ...since10];
     const exactVersions = (lab: number, name = 'late-vote'): string[] =>
       ['0.1.0', '0.2.0', '0.3.0', '0.4.0', ...since5, '9.0.0']
         .filter(version => replaysExactly({version, lab, name}));
@@ -205,10 +207,10 @@ describe('the build', () => {
     expect(exactVersions(12)).to.deep.equal(['0.3.0', '0.4.0', ...since5]);
     expect(exactVersions(12, 'snapshot-late')).to.deep.equal(since5);
     expect(exactVersions(6, 'read-cut-off')).to.deep.equal(exactVersions(5));
-    expect(exactVersions(6, 'read-old-answer')).to.deep.equal(['0.10.0', kitVersion()]);
-    expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(['0.10.0', kitVersion()]);
-    expect(exactVersions(2, 'random-streams')).to.deep.equal(['0.10.0', kitVersion()]);
-    expect(exactVersions(7, 'varied-snapshots')).to.deep.equal([kitVersion()]);
+    expect(exactVersions(6, 'read-old-answer')).to.deep.equal(since10);
+    expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(since10);
+    expect(exactVersions(2, 'random-streams')).to.deep.equal(since10);
+    expect(exactVersions(7, 'varied-snapshots')).to.deep.equal(since11);
     expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
 });
