@@ -9,7 +9,7 @@ import {listConfirmedCodes} from '../points/confirmations';
 import type {Extension} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
-import type {ActLine, AdjustEntry, StudentReference} from '../journal/acts';
+import type {ActLine, AdjustEntry, ConfirmedItem, StudentReference} from '../journal/acts';
 import type {Edit, GivenCell, Owner} from '../journal/edits';
 import {studentLabel} from '../points/point-changes';
 import type {HistoryEntry} from '../journal/undo';
@@ -35,6 +35,7 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
       return `Extended lab ${act.lab} for ${students} ${timeInWords(act.extension)}`;
     }
     case 'worksheet': return `Read Moodle's worksheet for lab ${act.worksheet.labs.join(', ')}`;
+    case 'confirm': return confirmationInWords(act.codes ?? [], act.items);
     case 'forget': return 'Forgot a student';
     case 'readmit': return 'Readmitted a forgotten student';
     case 'withdraw': {
@@ -63,6 +64,16 @@ export function historyLines(
         (isUndone ? ' (undone)' : ''),
     ];
   }), ['right', 'left', 'left', 'left']);
+}
+
+function confirmationInWords(codes: readonly string[], items: readonly ConfirmedItem[]): string {
+  const parts = [...groupedBy(items, ({kind, lab}) => `${kind} ${lab}`).values()].map(own => {
+    const {kind, lab} = own[0]!;
+    const students = [...new Set(own.flatMap(({who}) => who.map(whoInWords)))];
+    const whose = students.length > 2 ? counted(students.length, 'student') : students.join(', ');
+    return `"${kind}"${lab === undefined ? '' : ` in lab ${lab}`}${whose && ` for ${whose}`}`;
+  });
+  return `Confirmed ${codes.length === 0 ? '' : `${codes.join(', ')}: `}${parts.join('; ')}`;
 }
 
 function editInWords({lab, changes, sheet, save}: Edit): string {

@@ -1,9 +1,8 @@
 /**
  * `flotilla course confirm`: settles the items of `course status` that staff have found right.
  *
- * It records the comment "checked CODE" for each student whom the item concerns, in one act.
- * Promises: no points change, and the files for upload stay those of the same lab. One unknown code
- * refuses the whole command.
+ * Promises: all items go into one act, and the files for upload stay those of the same lab. One
+ * unknown code refuses the whole command.
  * Read next: points/confirmations.ts.
  */
 import {leave} from '../../cli/leave';
@@ -11,14 +10,11 @@ import {WrongUse} from '../../system/wrong-use';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {makeAdjustAct} from '../marking/adjust-entries';
-import type {AdjustLine} from '../marking/adjust-entries';
-import {StudentFinder} from '../people/find-student';
-import type {ClassGrades} from '../points/class-grades';
-import {confirmationText} from '../points/confirmations';
+import {newActAfter} from '../journal/acts';
+import type {ConfirmedItem} from '../journal/acts';
 import {pointsByStudent} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
-import type {CodedItem, Matter} from '../reports/formats/report-maker';
+import type {Matter} from '../reports/formats/report-maker';
 import {areReportsBehind} from '../reports/report-stamp';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import {actInWords} from './act-words';
@@ -45,8 +41,9 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
   recordOnce(change.journal.file, {
     request: ['confirm', ...codes],
     record(id) {
-      const lines = codes.flatMap(code => listLines(code, matters, grades));
-      change.record({...makeAdjustAct(lines, grades, () => undefined).act, id});
+      const all = codes.flatMap(code => listItems(code, matters));
+      const items = [...new Map(all.map(item => [JSON.stringify(item), item])).values()];
+      change.record({...newActAfter(grades.acts, {type: 'confirm', items, codes}), id});
     },
     finish: act => change.finish(change.record(), `${actInWords(act)}.`, () => false),
   });
@@ -65,33 +62,17 @@ function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
 }
 
 /** @throws WrongUse */
-function listLines(
-  code: string, matters: readonly Matter[], grades: ClassGrades,
-): readonly AdjustLine[] {
-  const finder = new StudentFinder(grades.people);
+function listItems(code: string, matters: readonly Matter[]): readonly ConfirmedItem[] {
   const items = matters.flatMap(matter => findItems(code, matter));
-  const lines = items.flatMap(({code: ofItem, submission, labs}) => {
-    // Any student can hold the confirmation of an item without a submission.
-    const holder = grades.grades.find(one => (submission === undefined
-      ? one.labs.some(own => labs?.includes(own.lab) ?? true) : one.submission === submission));
-    const grade = holder ?? grades.grades[0];
-    if (grade === undefined) return [];
-    // A code counts in any lab, but a comment needs one.
-    const lab = labs?.[0] ?? (grade.labs.at(-1) ?? grades.labs.at(-1))?.lab ?? 1;
-    const points = {lab, points: 0, reason: confirmationText(ofItem)};
-    return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
-  });
-  if (lines.length > 0) return [...new Map(lines.map(line => [line.person, line])).values()];
+  if (items.length > 0) return items;
   throw new WrongUse(`no open item has the code "${oneLine(code)}", so nothing was confirmed. ` +
     'An item gets a new code when its facts change. For today\'s codes, run: course status');
 }
 
-function findItems(code: string, matter: Matter): readonly CodedItem[] {
-  const {codedItems = [], text, labs} = matter;
+function findItems(code: string, matter: Matter): readonly ConfirmedItem[] {
+  const {codedItems = [], confirms = []} = matter;
+  const isOfWhole = matter.code === code;
+  if (isOfWhole && codedItems.length === 0) return confirms;
   // The code of a matter with coded items stands for all of them.
-  if (matter.code === code && codedItems.length > 0) return codedItems;
-  const isOfWhole = matter.code === code ||
-    /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
-  if (isOfWhole) return [{code, submission: undefined, labs}];
-  return codedItems.filter(item => item.code === code);
+  return codedItems.filter(item => isOfWhole || item.code === code).flatMap(item => item.confirms);
 }

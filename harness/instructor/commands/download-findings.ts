@@ -205,7 +205,7 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
     const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
       matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
-        {kind, facts: [labs, source, notes], former: formerWords(matter)}, grades));
+        {kind, facts: [labs, source, notes], former: [formerWords(matter)]}, grades));
     return [
       ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
       ...findLeftBehind(act, finding, grades).map(ofLabs),

@@ -14,12 +14,15 @@ import {
 } from '../exams/extra-points';
 import {ListMistake} from '../people/lists/list-mistake';
 import type {Policy, ExtraPolicy} from '../points/policy';
-import {COURSE_FILE, withLines} from '../points/policy-file';
-import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {withLines} from '../points/policy-file';
+import {adviseConfirming, canConfirm} from '../points/confirmations';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
-import {nameList} from '../people/name-list';
 import {naming} from '../people/who-is-who';
+import type {Matter} from '../reports/formats/report-maker';
+import {
+  asHarmless, IN_TEXT, joinedMatter, listingMatter, offerConfirmation,
+} from '../reports/matters';
 import {WrongUse} from '../../system/wrong-use';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
@@ -34,59 +37,62 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
 
 const COUNTS_NOTHING = 'so it counts nothing.';
 
-type Counted = Pick<ClassGrades, 'run' | 'extraStrangers'> &
-  Partial<Pick<ClassGrades, 'extras' | 'grades'>>;
-
-/** A line each. */
-export function notesOnExtras(classGrades: Counted): readonly string[] {
-  return EXTRAS.flatMap(extra => notesOnList(extra, classGrades));
+interface ListNote {
+  readonly text: string;
+  /** A confirmation ends when these change. */
+  readonly facts: readonly unknown[];
 }
 
-/** A policy may name a list long before its exam. */
-export function isAboutEmptyList(note: string): boolean {
-  return note.endsWith(COUNTS_NOTHING);
+export function findExtraMatters(grades: ClassGrades): readonly Matter[] {
+  const all = EXTRAS.flatMap(extra => notesOnList(extra, grades));
+  const [notes, facts] = [all.map(({text}) => text), all.map(note => note.facts)];
+  const again = canConfirm(grades) ? 'run: course report' : 'grade again';
+  const matters = joinedMatter(notes, 'the points of exams and hunts',
+    `Correct or complete that list, and ${again}`);
+  // A policy may name a list long before its exam.
+  const ofLists = notes.every(note => note.endsWith(COUNTS_NOTHING)) ? asHarmless(matters)
+    // A line that matches nobody may be that of a student who has left.
+    : matters.flatMap(matter => offerConfirmation(matter, {kind: 'lists', facts}, grades));
+  return [...ofLists, ...EXTRAS.flatMap(({kind}) => findTwofoldNames(kind, grades))];
 }
 
-function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readonly string[] {
-  const {run: {policy, policyFile}, extraStrangers} = counted;
+function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): readonly ListNote[] {
+  const {run: {policy, policyFile}, extraStrangers, extras} = grades;
   const list = policy[kind];
   if (list === undefined) return [];
   const {file, lines} = list;
-  const strangers = extraStrangers[kind] ?? [];
-  const unfilled = namesInFile(list, policyFile, namesWithoutPoints);
+  const about = (fault: string, what: string, names: readonly string[] = []) =>
+    naming(`In ${file}, ${what}`, names).map(text => ({text, facts: [kind, fault, names]}));
   const whyEmpty = lines === undefined ? `there is no ${file} in the policy's folder yet`
     : `${file} has no ${handedIn} yet`;
+  const changed = `${heading}: ${file} has changed since the policy was read. ` +
+    howToCount(policyFile);
   return [
-    ...hasChanged(list, policyFile) ? [
-      `${heading}: ${file} has changed since the policy was read. ${howToCount(policyFile)}`,
-    ] : lines?.length ? [] : [`${heading}: ${whyEmpty}, ${COUNTS_NOTHING}`],
-    ...strangers.length === 0 ? [] : [
-      `In ${file}, but nobody in the class, or several students: ${nameList(strangers)}`,
-    ],
-    ...unfilled.length === 0 ? [] : [
-      `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
-    ],
-    ...naming(`In ${file}, lines to correct`, counted.extras?.conflicts[kind] ?? []),
-    ...notesOnTwofoldNames(kind, file, counted),
-    ...naming(`In ${file}, a comma may have split a number (write 2.5 or 2.0, because 2,5 is ` +
-      'read as two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),
-    ...naming(`In ${file}, a number such as 1,234 was read as a decimal (write 1234 or 1.2340)`,
+    ...hasChanged(list, policyFile) ? [{text: changed, facts: [kind, 'changed']}]
+    : lines?.length ? [] : [{text: `${heading}: ${whyEmpty}, ${COUNTS_NOTHING}`, facts: [kind]}],
+    ...about('strangers', 'but nobody in the class, or several students', extraStrangers[kind]),
+    ...about('unfilled', 'but without points, because "right" is empty',
+      namesInFile(list, policyFile, namesWithoutPoints)),
+    ...naming(`In ${file}, lines to correct`, extras?.conflicts[kind] ?? [])
+      .map(text => ({text, facts: [kind, extras?.conflicts[kind]?.length, lines]})),
+    ...about('split', 'a comma may have split a number (write 2.5 or 2.0, because 2,5 is read as ' +
+      'two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),
+    ...about('grouped', 'a number such as 1,234 was read as a decimal (write 1234 or 1.2340)',
       namesInFile(list, policyFile, namesWithGroupedDigits)),
   ];
 }
 
 /** One code confirms the whole list, because a class may have such a line for each pair. */
-function notesOnTwofoldNames(
-  kind: ExtraKind, file: string, {extras, grades = [], run: {policyFile = ''}}: Counted,
-): readonly string[] {
-  const items = (extras?.twofold[kind] ?? []).map(({name, meaning}) => `${name} as the ${meaning}`);
-  if (items.length === 0) return [];
-  const code = doubtCode({kind: 'twofold', facts: [kind, items.toSorted()]}, grades);
-  if (code === undefined) return [];
-  const confirm = path.basename(policyFile) !== COURSE_FILE ? ''
-    : `; if all are right, run ${HOW_TO_CONFIRM.replace('CODE', code)}`;
-  return naming(`In ${file}, a word names both a student and a submission, so its column decided ` +
-    `(write "SUBMISSION / ID" for each student whom you mean${confirm})`, items);
+function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Matter[] {
+  const words = grades.extras?.twofold[kind] ?? [];
+  const items = words.map(({name, meaning}) => `${name} as the ${meaning}`);
+  const what = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
+    'submission, so its column decided (write "SUBMISSION / ID" for each student whom you mean' +
+    `${adviseConfirming('if all are right,', grades)})`;
+  const doubt = {kind: 'twofold', facts: [kind, items.toSorted()]};
+  return listingMatter(what, items.map(shown => ({shown})),
+    ['word names a student and a submission', 'words name a student and a submission'], IN_TEXT)
+    .flatMap(matter => offerConfirmation(matter, doubt, grades));
 }
 
 /** Each run reads the policy's file again. `grade undo` and `grade forget` do not. */

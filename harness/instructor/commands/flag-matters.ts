@@ -21,8 +21,8 @@ export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
   return [...groupedBy(flagged, flagTitle)].map(([title, own]) => {
     const first = own[0]!;
     const {kind, labs} = first;
-    const codedItems = own.flatMap(({code, submission}) =>
-      (code === undefined ? [] : {code, submission, ...labs && {labs}}));
+    const codedItems = own.flatMap(({code, confirms = [], submission}) =>
+      (code === undefined ? [] : {code, confirms, submission, ...labs && {labs}}));
     const codes = nameList(listShown(codedItems));
     const advice = codedItems.length === 0 ? ''
       : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${codes}`;

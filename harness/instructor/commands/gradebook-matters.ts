@@ -6,7 +6,7 @@
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {hasConfirmed, listHolders} from '../points/confirmations';
+import {isSettled} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
 import {CanvasLabs} from '../reports/canvas-labs';
 import {findCanvasWork} from '../reports/canvas-work';
@@ -33,8 +33,8 @@ export function findUploadMatters(
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
   const askedLabs = files.uploadLabs ?? written.askedLabs;
   const matters = tryUploads(uploads, grades, askedLabs);
-  const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code}) =>
-    code === undefined || !listHolders(grades).some(holder => hasConfirmed(holder, code)));
+  const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code, confirms = []}) =>
+    code === undefined || !isSettled({code, confirms}, grades));
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
   const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;
@@ -50,8 +50,9 @@ function ignoreImportFault(matter: Matter): Matter {
 /** Staff may have settled these on the platform, where the kit cannot see it. */
 function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
   return matters.flatMap(matter => {
-    const code = matter.code ?? findUploadCode(matter, grades);
-    return code === undefined ? [] : {...matter, code};
+    if (matter.code !== undefined) return matter;
+    const open = findUploadCode(matter, grades);
+    return open === undefined ? [] : {...matter, ...open};
   });
 }
 

@@ -9,13 +9,13 @@
 import {roundPoints} from '../../scenario/points';
 import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, hasConfirmed, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import {sumOf} from '../points/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
+  asHarmless, findTeam, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {notLoaded} from '../reports/not-loaded';
@@ -46,15 +46,16 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
   const item = {submission, labs: [lab], shown: `${submission} (${parts.join(', ')})`};
   const isMarked = findMarkedLabs(grades, grade).includes(lab);
   // The doubt names no people, so that a new id or a new partner does not bring it back.
-  return unlessConfirmed(item, {kind: KIND, people: [], facts: [checksum]}, grades)
+  const doubt = {kind: KIND, people: [], concerns: findTeam(item, grades), facts: [checksum]};
+  return unlessConfirmed(item, doubt, grades)
     .filter(({code}) => code === undefined || !wasEverConfirmed(code, grade, grades))
     .map(coded => ({...coded, lab, isMarked}));
 }
 
-/** A confirmation is a comment, so a marker may have typed over it since. */
+/** Before schema 12 a confirmation was a comment, so a marker may have typed over it since. */
 function wasEverConfirmed(code: string, grade: Grade, grades: ClassGrades): boolean {
   const entries = grades.rowOf(grade)?.people.flatMap(person => grades.entries.all(person)) ?? [];
-  return hasConfirmed({comments: entries.flatMap(({history}) => history)}, code);
+  return entries.some(({history}) => history.some(({text}) => text.includes(code)));
 }
 
 /** Returns texts such as '0.74 of 10' and '7b: 1.2 of 7'. They have the points before the cap. */

@@ -9,7 +9,7 @@ import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, doubtCode, listHolders} from '../points/confirmations';
+import {canConfirm, findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
@@ -21,7 +21,7 @@ import {findCanvasExtensions} from './canvas-extensions';
 import {findOutranked, findTimeMatters} from './course-notes';
 import {findDownloadMatters, findTestMatters} from './download-findings';
 import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
-import {isAboutEmptyList, notesOnExtras} from './extra-notes';
+import {findExtraMatters} from './extra-notes';
 import {findGuessMatters} from './guess-matters';
 import {findLowScores} from './low-scores';
 import {findMoodleMatters} from './moodle-matters';
@@ -78,7 +78,7 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
     ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
   // Free time may come into doubt after staff have confirmed the lab's own penalties.
   const open = [...groupedBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
-    .filter(own => doubtCode(identify(own), listHolders(grades)) !== undefined);
+    .filter(own => findOpen(identify(own), grades) !== undefined);
   return [...groupedBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
     const gist = summarizeItems(own,
       ['submission is late by the times of files', 'submissions are late by the times of files']);
@@ -99,15 +99,4 @@ function findNamesakes({grades, people}: ClassGrades): readonly Matter[] {
   const gist = summarizeItems(names.map(submission => ({submission})),
     ['name may be of several students', 'names may be of several students']);
   return [{text, remedy: IN_TEXT, ...gist}];
-}
-
-function findExtraMatters(grades: ClassGrades): readonly Matter[] {
-  const notes = notesOnExtras(grades);
-  const again = canConfirm(grades) ? 'run: course report' : 'grade again';
-  const matters = joinedMatter(notes, 'the points of exams and hunts',
-    `Correct or complete that list, and ${again}`);
-  if (notes.every(isAboutEmptyList)) return asHarmless(matters);
-  // A line that matches nobody may be that of a student who has left.
-  const doubt = {kind: 'lists', facts: [notes]};
-  return matters.flatMap(matter => offerConfirmation(matter, doubt, grades));
 }

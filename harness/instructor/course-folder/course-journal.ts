@@ -222,7 +222,8 @@ export class CourseJournal {
     const act = readActLines(this.file).findLast(line => line.id === id)!;
     if (!isDeepStrictEqual(before.filter.filterLine(act, Buffer.alloc(0)), act)) return;
     const handIns = before.handIns.withAct(act);
-    const people = ['withdraw', 'worksheet'].includes(type) ? undefined : before.grades()!.people;
+    const changesPeople = ['withdraw', 'worksheet', 'confirm'].includes(type);
+    const people = changesPeople ? undefined : before.grades()!.people;
     const unchanged = findUnchangedGrades(before.grades()!, act);
     this.state = {
       ...before, stamp: this.stamp(), wholeBytes: fs.statSync(this.file).size, handIns,

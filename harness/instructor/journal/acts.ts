@@ -1,5 +1,5 @@
 /**
- * The acts of a term: gradings, merges, marks, comments, extensions, and taking one of them back.
+ * The acts of a term: gradings, merges, marks, comments, extensions, confirmations and undos.
  *
  * An act is one line of the journal. The other lines that it writes carry its id. An undo is an
  * act, too: it names the act that it cancels, and readers skip every line of that act.
@@ -127,6 +127,16 @@ export interface Withdrawal {
   readonly files: string;
 }
 
+/** An item of `course status` that staff have found right. */
+export interface ConfirmedItem {
+  readonly kind: string;
+  readonly lab?: number;
+  /** An item about the whole class names nobody. */
+  readonly who: readonly StudentReference[];
+  /** A hash of the item's facts, such as checksums and times. */
+  readonly facts: string;
+}
+
 export type ActDetails =
   | {
     readonly type: 'grade';
@@ -147,6 +157,12 @@ export type ActDetails =
   | ({readonly type: 'mark'} & Marking)
   | ({readonly type: 'extend'} & ExtendEntry)
   | Withdrawal & {readonly type: 'withdraw'; readonly entries: readonly Pick<AdjustEntry, 'who'>[]}
+  | {
+    readonly type: 'confirm';
+    readonly items: readonly ConfirmedItem[];
+    /** The codes that staff have typed. Only `history` uses them. */
+    readonly codes?: readonly string[];
+  }
   /** The student whom these acts forgot may come back. */
   | {readonly type: 'readmit'; readonly lifts: readonly string[]}
   | {readonly type: 'undo'; readonly undoes: string}
@@ -162,7 +178,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
-  readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10;
+  readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10 | 12;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -178,8 +194,10 @@ export type NumberedAct = ActLine & {readonly number: number};
 
 const ID_BYTES = 6;
 /** An older kit would not obey these acts, so it must refuse their journal. */
-const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> =
-  {withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 9, worksheet: 10};
+const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> = {
+  withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 9, worksheet: 10, grade: 12,
+  confirm: 12,
+};
 
 /** Readers find an act's line by this start, without parsing the other lines. */
 export const ACT_START = Buffer.from('{"kind":"act"');

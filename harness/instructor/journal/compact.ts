@@ -4,7 +4,7 @@
  *
  * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
  * and every time at which something was handed in. A journal is replaced only when the new one is
- * on the disk, whole. Afterwards only marks, extensions and withdrawals can be undone.
+ * on the disk, whole. Afterwards a grading or a merge can no longer be undone.
  * Read next: hand-ins.ts, which says what is outdated.
  */
 import fs from 'node:fs';
@@ -108,7 +108,7 @@ export function* linesThatStand(
 
 function finalAct({merge: _merge, ...act}: ActLine): ActLine {
   const staysUndoable =
-    ['edit', 'adjust', 'mark', 'extend', 'withdraw', 'worksheet'].includes(act.type);
+    ['edit', 'adjust', 'mark', 'extend', 'withdraw', 'worksheet', 'confirm'].includes(act.type);
   return staysUndoable ? act : {...act, isFinal: true};
 }
 

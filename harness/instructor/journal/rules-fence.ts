@@ -1,16 +1,16 @@
 /**
- * Stores a run with a newer schema if older kits would misread its policy.
+ * Stores a run with a newer schema, because older kits would report other totals for it.
  *
  * Kits before 0.9.0 do not check `rulesVersion`, and kits before 0.10.0 ignore a stored
- * `stepPoints`. Both would report other totals, but they refuse a newer schema. The line's own
- * schema still says how it is read.
+ * `stepPoints`. Kits before 0.12.0 give a 0 without a witness. But all refuse a newer schema. The
+ * line's own schema still says how it is read.
  * Read next: journal-lines.ts.
  */
 import type {Policy} from '../points/policy';
 import {withStoredRules} from './former-rules';
 
-const RULES_3_SCHEMA = 10;
-const STEP_POINTS_SCHEMA = 11;
+const FENCE = 12;
+const FENCES: readonly (number | undefined)[] = [10, 11, FENCE];
 
 interface StoredLine {
   readonly kind: string;
@@ -24,13 +24,12 @@ export function fenced(line: StoredLine): object {
   const {kind, schema, policy, formerRules} = line;
   if (kind !== 'run' || policy === undefined) return line;
   const run = withStoredRules({...line, policy});
-  if (policy.stepPoints?.length) return {...run, schema: STEP_POINTS_SCHEMA, fencedSchema: schema};
-  return formerRules === undefined ? {...run, schema: RULES_3_SCHEMA, fencedSchema: schema} : run;
+  const needsFence = formerRules === undefined || Boolean(policy.stepPoints?.length);
+  return needsFence ? {...run, schema: FENCE, fencedSchema: schema} : run;
 }
 
 export function unfenced<Line extends StoredLine>(stored: Line): Line {
-  const isFence = stored.schema === RULES_3_SCHEMA || stored.schema === STEP_POINTS_SCHEMA;
-  if (!isFence || stored.fencedSchema === undefined) return stored;
+  if (!FENCES.includes(stored.schema) || stored.fencedSchema === undefined) return stored;
   const {fencedSchema, ...line} = stored;
   return {...line, schema: fencedSchema} as Line;
 }

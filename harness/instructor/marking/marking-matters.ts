@@ -8,7 +8,7 @@ import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, HOW_TO_CONFIRM, listHolders} from '../points/confirmations';
+import {findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
@@ -92,12 +92,14 @@ export function findUnmarked(grades: ClassGrades): readonly Matter[] {
 }
 
 function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
-  const items = findLackingMembers(grades, lab).flatMap(({member: {grade, label}, entries}) => {
+  const items = findLackingMembers(grades, lab).flatMap(({member, entries}) => {
+    const {grade, label, person} = member;
     const ids = entries.map(({id}) => id).sort();
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
     const shown = oneLine(`${label} (${[...lacking].join('; ')})`, Infinity);
-    const code = doubtCode({kind: 'lacking', lab, facts: [label, ...ids]}, listHolders(grades));
-    return code === undefined ? [] : {shown, submission: grade.submission, labs: [lab], code};
+    const former = [['lacking', [], lab, [label, ...ids]], ['lacking', lab, label, ...ids]];
+    const open = findOpen({kind: 'lacking', people: [person], lab, facts: ids, former}, grades);
+    return open === undefined ? [] : {shown, submission: grade.submission, labs: [lab], ...open};
   });
   return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
     `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
@@ -119,14 +121,14 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
   const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
-  const code = doubtCode({kind: 'unmarked', lab, facts: work}, listHolders(grades));
-  if (code === undefined) return [];
+  const open = findOpen({kind: 'unmarked', lab, facts: work}, grades);
+  if (open === undefined) return [];
   const verb = unmarked.length === 1 ? 'is' : 'are';
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
   const text = `${headline}, whose rubric is in use (mark them with course open): ${
     nameBySection(unmarked)}`;
   const submissions = listSubmissions(unmarked);
-  return [{text, remedy: IN_TEXT, headline, code, labs: [lab], submissions}];
+  return [{text, remedy: IN_TEXT, headline, ...open, labs: [lab], submissions}];
 }
 
 /** A column has been begun once anybody has a mark in it. */

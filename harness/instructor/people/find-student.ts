@@ -68,8 +68,8 @@ export class StudentFinder {
 
   describe(person: Person, lab?: number): FoundStudent {
     const names = this.namesByPerson.get(person) ?? [];
-    const found = {person, who: referenceTo(person, names), label: studentLabel(person, names)};
-    return withChecksum(found, this.people, lab);
+    const who = referToPerson(person, this.people, lab);
+    return {person, who, label: studentLabel(person, names)};
   }
 
   /** A spreadsheet may have turned the id into that of another student. */
@@ -88,16 +88,16 @@ function unknownWord(word: string): WrongUse {
 }
 
 /** The files of an anonymous submission lead to its student once the names are shown. */
-function withChecksum(
-  found: FoundStudent, {owners, anonymity}: People, lab: number | undefined,
-): FoundStudent {
-  const {who, person} = found;
+export function referToPerson(person: Person, people: People, lab?: number): StudentReference {
+  const {owners, anonymity} = people;
+  const who = referenceTo(person, people.namesOf(person));
+  if (who.submission === '') return who;
   const handIns = [...owners.keys()]
     .filter(({submission, digest}) => submission === who.submission && digest !== '')
     .filter(own => owners.get(own)!.includes(person));
   const ofLab = handIns.filter(({assignment}) => assignment.some(number => number === lab));
   const handIn = ofLab.findLast(({assignment}) => assignment.at(-1) === lab) ??
     ofLab.at(-1) ?? handIns.at(-1);
-  if (handIn === undefined || !anonymity.hides(handIn)) return found;
-  return {...found, who: {...who, checksum: checksumOf(handIn.digest)}};
+  if (handIn === undefined || !anonymity.hides(handIn)) return who;
+  return {...who, checksum: checksumOf(handIn.digest)};
 }

@@ -149,6 +149,7 @@ export function actWithout(
     const entries = act.entries.filter(({who}) => !isMeant(who));
     return entries.length === 0 ? undefined : {...act, entries};
   }
+  if (act.type === 'confirm') return confirmWithout(act, isMeant);
   if (act.type === 'edit') return editWithout(act, student, isMeant);
   if (act.type === 'mark') {
     const entries = act.entries.filter(({who}) => who === undefined || !isMeant(who))
@@ -161,6 +162,16 @@ export function actWithout(
   const entries = act.entries.filter(({who}) => !isMeant(who))
     .map(entry => ({...entry, reason: student.withoutMentions(entry.reason)}));
   return entries.length === 0 ? undefined : {...act, entries};
+}
+
+function confirmWithout(
+  act: ActLine & {readonly type: 'confirm'}, isMeant: (who: StudentReference) => boolean,
+): ActLine | undefined {
+  const items = act.items.flatMap(item => {
+    const who = item.who.filter(member => !isMeant(member));
+    return who.length === 0 && item.who.length > 0 ? [] : {...item, who};
+  });
+  return items.length === 0 ? undefined : {...act, items};
 }
 
 /** The rubric stays, even if an item was first written for this student. */

@@ -145,6 +145,11 @@ export class People {
     return new Map([...this.seen].map(([person, {names}]) => [person, [...names].reverse()]));
   }
 
+  /** The names of a person's submissions, the newest first. */
+  namesOf(person: Person): readonly string[] {
+    return [...this.seen.get(person)?.names ?? []].reverse();
+  }
+
   /** Maps every id that a student has had, in lower case, to the one that they have now. */
   get currentIds(): ReadonlyMap<string, string> {
     return new Map([...this.seen.keys()].flatMap(person =>

@@ -1,32 +1,74 @@
 /**
- * Lets staff settle a doubt that has turned out to be harmless, and so has no cause to remove.
+ * Lets staff settle a doubt that has no cause to remove, and says which doubts they have settled.
  *
- * Such a doubt has a code, which `course confirm` puts into a comment. A code also counts in the
- * reason of an adjustment.
+ * A doubt has a code, and `course confirm` records the doubt in an act. A code in a comment or in
+ * the reason of an adjustment settles it too, but stores no fact that points could rest on.
  * Promises: pure. The code changes with the doubt's identity, and never with its wording.
- * Read next: reports/matters.ts; reports/html/flags.ts.
+ * Read next: reports/matters.ts; commands/course-confirm.ts.
  */
 import crypto from 'node:crypto';
+import {groupedBy} from '../../system/grouped-by';
+import type {ActLine, ConfirmedItem} from '../journal/acts';
+import {areSamePeople} from '../people/declared-teams';
+import {referToPerson} from '../people/find-student';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
 
-export type StaffTexts = Pick<Grade, 'adjustments'> & {comments?: readonly {text: string}[]};
+type StaffTexts = Pick<Grade, 'adjustments'> & {comments?: readonly {text: string}[]};
 
 /** A doubt's identity. It has no name of a row, because that changes with later labs. */
 export interface Doubt {
+  /** The journal stores it, and `history` shows it. */
   readonly kind: string;
   /** A doubt about the whole class has none. */
-  readonly people?: readonly string[];
+  readonly people?: readonly Person[];
+  /** A doubt without `people` is recorded for these students, but holds for anybody. */
+  readonly concerns?: readonly Person[];
   readonly lab?: number | undefined;
+  /** These are data, such as checksums and times, and never a sentence. */
   readonly facts: readonly unknown[];
-  /** Version 0.9.0 hashed this. The default is the kind and the facts, with or without the lab. */
-  readonly former?: readonly unknown[];
+  /** Earlier versions made their codes from these lists. */
+  readonly former?: readonly (readonly unknown[])[];
+}
+
+/** An open doubt, as a matter carries it. */
+export interface Confirmable {
+  readonly code: string;
+  /** `course confirm` records these. */
+  readonly confirms: readonly ConfirmedItem[];
+}
+
+/** An item of an act that stands, with the students whom it names today. */
+export interface Confirmation extends ConfirmedItem {
+  readonly people: readonly Person[];
+  readonly act: ActLine;
+}
+
+interface Settled {
+  readonly itemsByKey: ReadonlyMap<string, readonly ConfirmedItem[]>;
+  /** All comments and reasons of the class. */
+  readonly text: string;
 }
 
 export const HOW_TO_CONFIRM = 'course confirm CODE';
 
+/** Before schema 12, `course confirm` wrote such a line into a comment. */
 const CONFIRMATION = /^checked [0-9a-f]{6}$\n*/gm;
+const CODE_LENGTH = 6;
+const FACTS_LENGTH = 16;
+
+const settledByGrades = new WeakMap<ClassGrades, Settled>();
+
+/** @param acts are those that were not undone. The result has their order. */
+export function listConfirmed(
+  kind: string, acts: readonly ActLine[], people: People,
+): readonly Confirmation[] {
+  return acts.flatMap(act => (act.type === 'confirm' ? act.items : [])
+    .filter(item => item.kind === kind)
+    .map(item => ({...item, act, people: findNamed(item, people)})));
+}
 
 /** Only a course has a command that confirms a doubt. */
 export function canConfirm({journal}: Pick<ClassGrades, 'journal'>): boolean {
@@ -36,10 +78,6 @@ export function canConfirm({journal}: Pick<ClassGrades, 'journal'>): boolean {
 /** Ends a remedy with words such as '; otherwise run course confirm CODE', but only in a course. */
 export function adviseConfirming(condition: string, grades: ClassGrades): string {
   return canConfirm(grades) ? `; ${condition} run ${HOW_TO_CONFIRM}` : '';
-}
-
-export function confirmationText(code: string): string {
-  return `checked ${code}`;
 }
 
 /** Returns the codes in a text that only confirms doubts. Any other text has none. */
@@ -53,31 +91,78 @@ export function withoutConfirmations(text: string): string {
   return text.replace(CONFIRMATION, '').trimEnd();
 }
 
-/** Returns the code of a doubt, or undefined once the texts of any holder confirm it. */
-export function doubtCode(doubt: Doubt, holders: readonly StaffTexts[]): string | undefined {
-  const {kind, people = [], lab, facts, former} = doubt;
-  const code = hashCode([kind, people.toSorted(), lab, facts]);
-  const formerFacts = former ? [former] : [[kind, ...facts], [kind, lab, ...facts]];
-  const codes = [code, ...formerFacts.map(hashCode)];
-  return holders.some(holder => codes.some(one => hasConfirmed(holder, one))) ? undefined : code;
+/**
+ * Returns undefined once an act or a code in a text has settled the doubt.
+ *
+ * @param holders limit the texts in which the codes of version 0.9.0 count, as they had no people.
+ */
+export function findOpen(
+  doubt: Doubt, grades: ClassGrades, holders?: readonly StaffTexts[],
+): Confirmable | undefined {
+  const {kind, people = [], lab, facts, former = []} = doubt;
+  const code = hashCode([kind, identifyPeople(people, grades).toSorted(), lab, facts]);
+  const item = toItem(doubt, grades.people);
+  const {itemsByKey, text} = findSettled(grades);
+  const isRecorded = itemsByKey.get(keyOf(item))?.some(stored =>
+    people.length === 0 || areSamePeople(findNamed(stored, grades.people), [...new Set(people)]));
+  if (isRecorded === true || text.includes(code)) return undefined;
+  const formerText = holders === undefined ? text : joinTexts(holders);
+  const isFormer = formerText !== '' && [[kind, ...facts], [kind, lab, ...facts], ...former]
+    .some(values => formerText.includes(hashCode(values)));
+  return isFormer ? undefined : {code, confirms: [item]};
+}
+
+/** Says whether staff have settled a doubt that was open when a file took note of it. */
+export function isSettled({code, confirms}: Confirmable, grades: ClassGrades): boolean {
+  const {itemsByKey, text} = findSettled(grades);
+  const isRecorded = (item: ConfirmedItem): boolean => (itemsByKey.get(keyOf(item)) ?? [])
+    .some(stored => areSamePeople(findNamed(stored, grades.people), findNamed(item, grades.people)));
+  return text.includes(code) || confirms.length > 0 && confirms.every(isRecorded);
+}
+
+/** Returns what an act stores of a doubt. */
+export function toItem(doubt: Doubt, everybody: People): ConfirmedItem {
+  const {kind, lab, people = [], concerns = [], facts} = doubt;
+  const who = [...new Set([...people, ...concerns])]
+    .map(person => referToPerson(person, everybody, lab));
+  return {kind, ...lab !== undefined && {lab}, who, facts: hashFacts(facts)};
+}
+
+export function hashFacts(facts: readonly unknown[]): string {
+  return crypto.hash('sha256', JSON.stringify(facts)).slice(0, FACTS_LENGTH);
 }
 
 function hashCode(values: readonly unknown[]): string {
-  return crypto.createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 6);
+  return hashFacts(values).slice(0, CODE_LENGTH);
 }
 
-/** Any student may hold a confirmation, and may have left since. */
-export function listHolders({grades, people, entries}: ClassGrades): readonly StaffTexts[] {
-  return [...grades, {comments: [...people.removed].flatMap(person => entries.standing(person))}];
+function findNamed({who}: ConfirmedItem, people: People): readonly Person[] {
+  return [...new Set(who.flatMap(reference => people.find(reference)))];
 }
 
-export function hasConfirmed({adjustments = [], comments = []}: StaffTexts, code: string): boolean {
-  const texts = [...adjustments.map(({reason}) => reason), ...comments.map(({text}) => text)];
-  return texts.some(text => text.includes(code));
+function keyOf({kind, lab, facts}: ConfirmedItem): string {
+  return `${kind} ${lab} ${facts}`;
+}
+
+function findSettled(classGrades: ClassGrades): Settled {
+  const known = settledByGrades.get(classGrades);
+  if (known !== undefined) return known;
+  const {acts, grades, people, entries} = classGrades;
+  const items = acts.flatMap(act => (act.type === 'confirm' ? act.items : []));
+  // A student whose text has a code may have left since.
+  const ofLeavers = {comments: [...people.removed].flatMap(person => entries.standing(person))};
+  const settled = {itemsByKey: groupedBy(items, keyOf), text: joinTexts([...grades, ofLeavers])};
+  settledByGrades.set(classGrades, settled);
+  return settled;
+}
+
+function joinTexts(holders: readonly StaffTexts[]): string {
+  return holders.flatMap(({adjustments = [], comments = []}) =>
+    [...adjustments.map(({reason}) => reason), ...comments.map(({text}) => text)]).join('\n');
 }
 
 /** A student whom no list knows goes by the name of their first submission. */
-export function identifyPeople(team: readonly Person[], {people}: ClassGrades): readonly string[] {
+function identifyPeople(team: readonly Person[], {people}: ClassGrades): readonly string[] {
   return team.map(person => person.student?.id ?? person.student?.email ??
-    people.everybody.get(person)?.at(-1) ?? '');
+    people.namesOf(person).at(-1) ?? '');
 }

@@ -6,6 +6,8 @@
 import {computedOnce} from '../../system/computed-once';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
+import {findOpen} from '../points/confirmations';
+import type {Confirmable, Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import type {Matter} from './formats/report-maker';
 import {findUploadCode} from './upload-code';
@@ -18,6 +20,8 @@ export interface CanvasWork {
   isGradedIndividually(lab?: number): boolean;
   isMarkedLate(grade: Grade, lab?: number): boolean;
   hasConfirmed(matter: Matter): boolean;
+  /** Returns undefined once staff have settled the doubt. @param about is whom it concerns. */
+  findOpen(doubt: Doubt, about?: Grade): Confirmable | undefined;
 }
 
 export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
@@ -37,6 +41,8 @@ export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
     isMarkedLate: (grade, lab) => (rowOf(grade)?.handIns ?? []).some(({assignment, stated}) =>
       includesLab(assignment, lab) && stated.isMarkedLate === true),
     hasConfirmed: matter => findUploadCode(matter, classGrades) === undefined,
+    findOpen: (doubt, about) => findOpen(
+      {...doubt, concerns: (about && rowOf(about)?.people) ?? []}, classGrades, about && [about]),
   };
 }
 

@@ -15,7 +15,6 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
-import {identifyPeople} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import type {GroupUpload, Matter, ReportContext} from './formats/report-maker';
 import {asHarmless, listingMatter, offerConfirmation} from './matters';
@@ -154,7 +153,7 @@ function doubtPartners(
     'list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No submission" the ' +
     'page that grades.csv names. A group assignment avoids this';
   const items = uploads.map(({name}) => ({shown: name, labs}));
-  const people = identifyPeople([...new Set(uploads.flatMap(({unsure = []}) => unsure))], grades);
+  const people = [...new Set(uploads.flatMap(({unsure = []}) => unsure))];
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
   return asHarmless(listingMatter(what, items, MAY_MISS_PARTNER, remedy))
     .flatMap(matter => offerConfirmation(matter, doubt, grades));

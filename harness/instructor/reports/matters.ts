@@ -7,10 +7,8 @@ import {countOf} from '../../report/markup';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {
-  canConfirm, doubtCode, hasConfirmed, HOW_TO_CONFIRM, identifyPeople, listHolders,
-} from '../points/confirmations';
-import type {Doubt, StaffTexts} from '../points/confirmations';
+import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
+import type {Confirmable, Doubt} from '../points/confirmations';
 import {teamIn} from '../points/reach';
 import type {Matter, MatterGist} from './formats/report-maker';
 
@@ -26,10 +24,11 @@ export interface MatterItem {
   readonly labs?: readonly number[];
   /** Lists show it in brackets: 'ada [4be07a]'. */
   readonly code?: string;
+  readonly confirms?: Confirmable['confirms'];
 }
 
 /** Its lab is the item's first one. By default its people are the item's team in that lab. */
-type ItemDoubt = Omit<Doubt, 'people' | 'lab'> & {readonly people?: readonly Person[]};
+type ItemDoubt = Omit<Doubt, 'lab'>;
 
 /** The remedy of a matter whose text already says what to do. */
 export const IN_TEXT = undefined;
@@ -43,8 +42,8 @@ export function summarizeItems(
   const submissions = [...new Set(items.flatMap(({submission}) => submission ?? []))];
   const labs = [...new Set(items.flatMap(item => item.labs ?? []))].sort((a, b) => a - b);
   const isOfLabs = items.every(item => item.labs !== undefined) && labs.length > 0;
-  const codedItems = items.flatMap(({code, submission, labs: own}) =>
-    (code === undefined ? [] : {code, submission, labs: own}));
+  const codedItems = items.flatMap(({code, confirms = [], submission, labs: own}) =>
+    (code === undefined ? [] : {code, confirms, submission, labs: own}));
   return {
     headline: countOf(listShown(items).length, ...words),
     ...isOfLabs ? {labs} : {},
@@ -62,10 +61,10 @@ export function unlessConfirmed(
   // Former codes had no people, so they count only in the team's own texts.
   const own = grades.grades.filter(grade => grades.rowOf(grade)?.people.some(person =>
     team.includes(person)));
-  const code = doubtCode({...doubt, people: identifyPeople(team, grades), lab}, own);
-  if (code === undefined || listHolders(grades).some(texts => hasConfirmed(texts, code))) return [];
+  const open = findOpen({...doubt, people: team, lab}, grades, own);
+  if (open === undefined) return [];
   // Results without a course show no code, because no command takes it.
-  return [canConfirm(grades) ? {...item, code} : item];
+  return [canConfirm(grades) ? {...item, ...open} : item];
 }
 
 /** Returns the students of an item's submission, and their partners in its first lab. */
@@ -78,20 +77,20 @@ export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): r
 
 /** Gives a matter one code, and returns no matter once staff have confirmed it. */
 export function confirmableMatter(
-  matter: Matter, doubt: Doubt, holders: readonly StaffTexts[],
+  matter: Matter, open: Confirmable | undefined,
 ): readonly Matter[] {
-  const code = doubtCode(doubt, holders);
-  if (code === undefined) return [];
+  if (open === undefined) return [];
+  const {code} = open;
   const fillIn = (text: string): string => text.replace(HOW_TO_CONFIRM, confirmCommand(code));
   const remedy = matter.remedy === undefined ? IN_TEXT : fillIn(matter.remedy);
-  return [{...matter, text: fillIn(matter.text), remedy, code}];
+  return [{...matter, text: fillIn(matter.text), remedy, ...open}];
 }
 
 /** Does the same, but leaves the matter as it is in results without a course. */
 export function offerConfirmation(
   matter: Matter, doubt: Doubt, grades: ClassGrades,
 ): readonly Matter[] {
-  return canConfirm(grades) ? confirmableMatter(matter, doubt, listHolders(grades)) : [matter];
+  return canConfirm(grades) ? confirmableMatter(matter, findOpen(doubt, grades)) : [matter];
 }
 
 /** Version 0.9.0 made some codes from these words, so a change to them ends its confirmations. */
@@ -105,10 +104,9 @@ export function confirmableByLab(
   {what, words}: {readonly what: string; readonly words: CountedWords}, grades: ClassGrades,
 ): readonly Matter[] {
   const offer = (own: typeof items) => listingMatter(what, own, words, IN_TEXT).flatMap(matter => {
-    const team = new Set(own.flatMap(item => findTeam(item, grades)));
-    const people = identifyPeople([...team], grades);
+    const people = [...new Set(own.flatMap(item => findTeam(item, grades)))];
     const facts = [...new Set(own.map(item => JSON.stringify([item.labs, item.facts])))].sort();
-    const doubt = {kind, people, lab: matter.labs?.[0], facts, former: formerWords(matter)};
+    const doubt = {kind, people, lab: matter.labs?.[0], facts, former: [formerWords(matter)]};
     return offerConfirmation(matter, doubt, grades);
   });
   const labOf = ({labs}: MatterItem): number => labs?.[0] ?? 0;

@@ -4,19 +4,20 @@
  * Read next: commands/gradebook-matters.ts; points/confirmations.ts.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, identifyPeople, listHolders} from '../points/confirmations';
+import {findOpen} from '../points/confirmations';
+import type {Confirmable} from '../points/confirmations';
 import type {Matter} from './formats/report-maker';
 import {findTeam, formerWords} from './matters';
 
 /** Returns undefined once staff have confirmed the matter. */
-export function findUploadCode(matter: Matter, grades: ClassGrades): string | undefined {
+export function findUploadCode(matter: Matter, grades: ClassGrades): Confirmable | undefined {
   const {text, labs, submissions = [], facts = [], formerFacts = facts} = matter;
   const names = submissions.flat();
   const team = names.flatMap(submission => findTeam({submission, labs: labs ?? []}, grades));
   // The numbers in these texts are facts, but the names of rows are not.
   const words = names.reduce((rest, name) => rest.replace(name, ''), text);
-  return doubtCode({
-    kind: 'upload', people: identifyPeople(team, grades), facts: [labs, words, ...facts],
-    former: [...formerWords(matter), ...formerFacts],
-  }, listHolders(grades));
+  return findOpen({
+    kind: 'upload', people: team, facts: [labs, words, ...facts],
+    former: [[...formerWords(matter), ...formerFacts]],
+  }, grades);
 }

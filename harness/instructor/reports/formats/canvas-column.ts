@@ -32,7 +32,7 @@ const NOT_ASSIGNED = {
 } as const;
 
 export function fillColumn(upload: Upload, exported: ExportedColumn, context: ReportContext): void {
-  const {column, grades} = exported;
+  const {column} = exported;
   const cells = exported.cells.filter(isAssigned);
   const unassigned = exported.cells.filter(cell => !isAssigned(cell) && hasPoints(cell));
   upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
@@ -54,7 +54,7 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
     else if (isLowered) lowered.push(toItem(cell, `${cell.mark} of ${cell.student.shown}`));
     else differing.push(cell);
   }
-  warnOfCanvasRules({column, cells, lowered, grades}, context);
+  warnOfCanvasRules({column, cells, lowered}, context);
   upload.raiseDiffering(differing, advise(differing, column));
 }
 

@@ -7,7 +7,6 @@
  */
 import {groupedBy} from '../../../system/grouped-by';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
-import type {Grade} from '../../points/grade';
 import {confirmableMatter, summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
 import {isTotal, listed} from './match-students';
@@ -20,8 +19,6 @@ export interface FilledColumn {
   readonly cells: readonly Cell[];
   /** These cells have a lower mark than the kit's, and Canvas marks their work LATE. */
   readonly lowered: readonly MatterItem[];
-  /** The grades of the whole class. */
-  readonly grades: readonly Grade[];
 }
 
 interface Doubt {
@@ -36,13 +33,14 @@ interface Doubt {
 const INDIVIDUAL_BOX = '"Assign Grades to Each Student Individually"';
 
 export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext): void {
-  const {column, grades} = filled;
+  const {column} = filled;
+  const {canvas, canvasWork} = context;
   const forLab = (name: string, doubt: Doubt): readonly Matter[] => {
     // Only a course can confirm a doubt.
-    if (context.canvas?.isForTerm !== true) return toMatters(doubt);
+    if (canvas?.isForTerm !== true || canvasWork === undefined) return toMatters(doubt);
     const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
     return toMatters({...doubt, remedy}).flatMap(matter =>
-      confirmableMatter(matter, {kind: name, facts: [partInWords(column)]}, grades));
+      confirmableMatter(matter, canvasWork.findOpen({kind: name, facts: [partInWords(column)]})));
   };
   const matters = [
     ...forLab('graded individually', findUnequalPartners(filled, context)),

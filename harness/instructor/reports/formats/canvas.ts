@@ -7,7 +7,7 @@
  * Read next: canvas-column.ts; upload.ts; moodle.ts.
  */
 import {allLabs} from '../../../scenario/labs';
-import {HOW_TO_CONFIRM, doubtCode} from '../../points/confirmations';
+import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import {studentsOf} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import {worthOf} from '../../points/policy';
@@ -159,17 +159,18 @@ function chooseRosterKey(students: readonly Student[]): string {
 /** Canvas names a group's download by the group, with the number of one member. */
 function tellLoneMembers(
   {grades}: Matched, rows: readonly StudentRow[],
-  {tell, groupUploads = [], canConfirm, key}: ReportContext & {canConfirm: boolean; key: string},
+  context: ReportContext & {canConfirm: boolean; key: string},
 ): void {
+  const {tell, groupUploads = [], canvasWork, canConfirm, key} = context;
   const groups = rows.flatMap(({row, shown, number}) => {
     const {submission = '', students} = grades.get(row) ?? {};
     const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
     const isAlone = students === undefined && groupUploads.every(own => own.name !== submission);
     const isGroup = owner === number && isAlone && !isNameWithin(shown, name ?? '');
     if (!isGroup) return [];
-    const code = doubtCode({kind: 'group', facts: [submission]}, [grades.get(row)!]);
-    if (code === undefined) return [];
-    return {submission, shown: `${submission} (${shown})`, ...canConfirm && {code}};
+    const open = canvasWork?.findOpen({kind: 'group', facts: [submission]}, grades.get(row));
+    if (canvasWork !== undefined && open === undefined) return [];
+    return {submission, shown: `${submission} (${shown})`, ...canConfirm && open};
   });
   if (groups.length === 0) return;
   const names = listed(listShown(groups));

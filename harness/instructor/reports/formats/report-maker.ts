@@ -6,6 +6,7 @@
  * Read next: formats.ts, the list of them; docs/formats.md.
  */
 import type {GradedTexts} from '../../../submission/checksum';
+import type {Confirmable} from '../../points/confirmations';
 import type {ExtraKind} from '../../points/extras';
 import type {Grade, LabGrade, Student} from '../../points/grade';
 import type {Policy} from '../../points/policy';
@@ -126,13 +127,13 @@ export interface Matter {
   readonly formerFacts?: readonly unknown[];
   /** Staff can confirm the whole matter with this code. */
   readonly code?: string;
+  /** `course confirm` records these for that code. */
+  readonly confirms?: Confirmable['confirms'];
   /** Staff can confirm these items one by one. */
   readonly codedItems?: readonly CodedItem[];
 }
 
-export interface CodedItem {
-  readonly code: string;
-  /** The confirmation is recorded for the students of this submission, or else for any. */
+export interface CodedItem extends Confirmable {
   readonly submission: string | undefined;
   readonly labs?: readonly number[] | undefined;
 }

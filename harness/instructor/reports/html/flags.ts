@@ -6,6 +6,7 @@
 import {checksumOf} from '../../../submission/checksum';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
 import type {ClassGrades} from '../../points/class-grades';
+import type {Confirmable} from '../../points/confirmations';
 import type {Grade, LabGrade} from '../../points/grade';
 import {findMarkedLabs} from '../../points/marked-by-hand';
 import {describeRefusals, labState} from '../lab-states';
@@ -25,6 +26,7 @@ export interface Flag {
   /** The page of a lab leaves it out if it concerns only other labs. */
   readonly labs?: readonly number[];
   readonly code?: string | undefined;
+  readonly confirms?: Confirmable['confirms'] | undefined;
 }
 
 /** A mark and a word for each, the most urgent first. */
@@ -106,8 +108,9 @@ export function findOpenFlags(grade: Grade, grades: ClassGrades): readonly Flag[
     if (!CONFIRMABLE.includes(kind)) return flag;
     const work = identifyWork(grade, flag);
     const item = {submission: grade.submission, labs: findLabs(grade, flag).map(({lab}) => lab)};
-    const doubt = {kind, facts: [text, work], former: [kind, text, place, work]};
-    return unlessConfirmed(item, doubt, grades).map(({code}) => ({...flag, code}));
+    const doubt = {kind, facts: [text, work], former: [[kind, text, place, work]]};
+    return unlessConfirmed(item, doubt, grades)
+      .map(({code, confirms}) => ({...flag, code, confirms}));
   });
 }
 

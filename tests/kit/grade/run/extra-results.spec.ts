@@ -4,7 +4,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {editedPolicy} from '../../../../harness/instructor/journal/last-policy';
-import {notesOnExtras, refuseLostPoints} from '../../../../harness/instructor/commands/extra-notes';
+import {
+  findExtraMatters, refuseLostPoints,
+} from '../../../../harness/instructor/commands/extra-notes';
 import {EXTRAS} from '../../../../harness/instructor/points/extras';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
@@ -145,9 +147,9 @@ describe('a file with points of an exam', () => {
   };
   const read = (): Policy => readPolicy(write('policy.json',
     '{"quiz": {"points": 10, "file": "exam/points.csv"}}'), allLabs());
-  const notesBy = (policy: Policy): readonly string[] => notesOnExtras(standingFrom(
+  const notesBy = (policy: Policy): readonly string[] => findExtraMatters(standingFrom(
     {...runBy(policy, ['ada']), policyFile: path.join(folder, 'policy.json')},
-    foundLine('ada', [foundLab(1)])));
+    foundLine('ada', [foundLab(1)]))).map(({text}) => text);
 
   it('lies beside the policy, and need not be there yet', () => {
     const before = read();

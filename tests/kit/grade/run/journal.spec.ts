@@ -112,10 +112,10 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 12, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 12, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 12}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 12/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 13, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 13, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 13}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 13/);
   });
 
   it('with newer rules is refused, even if its schema is known', () => {
@@ -125,14 +125,8 @@ describe('a journal', () => {
     expect(() => read()).to.throw('newer version of the kit (version 4 of the rules');
   });
 
-  it('stores a run with a schema that kits before 0.9.0 refuse', () => {
+  it('stores a run with a schema that older kits refuse', () => {
     write([madeRun(['kim'])]);
-    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 10});
-  });
-
-  it('stores a run with step points with a schema that 0.9.0 refuses', () => {
-    const run = madeRun(['kim']);
-    write([{...run, policy: {...run.policy, stepPoints: [3]}}]);
-    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 11, fencedSchema: 2});
+    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 12, fencedSchema: 2});
   });
 });
