@@ -4,6 +4,7 @@
  * Promises: every keystroke is kept as a draft until the command has saved it or the marker has
  * discarded it. "Saved" appears only after the command's answer. A draft is sent with the value
  * that the marker saw when they began it, so a newer value is never replaced without a question.
+ * A colleague's value waits while the focus is in the entry's fields or on its buttons.
  * Read next: entry-view.ts; conflict-box.ts; browser-store.ts.
  */
 import {entryInWords, isSameItem, isSameValue} from '../edits/entry-values';
@@ -42,6 +43,8 @@ export class EntryEditor implements Unsaved {
   /** True for a new comment, until the marker saves it. */
   isNew: boolean;
   private readonly view: EntryView;
+  /** The fields were last filled from this. `entry` may be newer. */
+  private shown: Entry;
   private draft: Draft | undefined;
   /** The rubric's item that the typed text has matched last, as the marker saw it then. */
   private chosen: ChosenItem | undefined;
@@ -55,6 +58,7 @@ export class EntryEditor implements Unsaved {
   constructor(private entry: Entry, private readonly setting: EditorSetting) {
     const {session, fields, lead} = setting;
     this.isNew = entry.value === '';
+    this.shown = entry;
     this.view = new EntryView(fields, {
       open: () => this.open(),
       submit: () => this.submit(),
@@ -69,6 +73,7 @@ export class EntryEditor implements Unsaved {
       this.noteTyping();
     });
     if (!fields.isComment) this.element.addEventListener('focusout', event => this.leave(event));
+    this.element.addEventListener('focusout', event => this.catchUp(event));
     session.editors.add(this);
     this.restoreDraft();
     this.update(entry);
@@ -82,14 +87,15 @@ export class EntryEditor implements Unsaved {
     return this.draft?.id;
   }
 
-  /** Takes the command's latest value. Text that the marker has typed stays. */
+  /** Takes the command's latest value. Text that the marker has typed or is about to edit stays. */
   update(entry: Entry): void {
     if (!isSameValue(entry, this.entry) && !this.isUnsaved) {
       this.removed = undefined;
       this.report = {message: '', isFailure: false};
     }
     this.entry = entry;
-    if (!this.isUnsaved) fillFields(this.setting.fields, entry);
+    const mustWait = !isSameValue(entry, this.shown) && this.isEditedAt(document.activeElement);
+    if (!this.isUnsaved && !mustWait) this.showLatest();
     this.draw();
   }
 
@@ -110,7 +116,7 @@ export class EntryEditor implements Unsaved {
   closeIfUntouched(): void {
     if (this.isUnsaved) return;
     this.isOpen = false;
-    this.draw();
+    this.update(this.entry);
   }
 
   /** Saves wait for each other, because the second needs the result of the first. */
@@ -118,6 +124,23 @@ export class EntryEditor implements Unsaved {
     this.saving = this.saving.then(() => this.sendDraft());
     await this.saving;
     return !this.isUnsaved;
+  }
+
+  private showLatest(): void {
+    this.shown = this.entry;
+    fillFields(this.setting.fields, this.entry);
+  }
+
+  /** The entry itself has the focus after editing, so that does not count. */
+  private isEditedAt(focused: Element | null): boolean {
+    const showsFields = this.isOpen || !this.setting.fields.isComment;
+    return showsFields && focused !== this.element && this.element.contains(focused);
+  }
+
+  /** A field stays the active element if only the window has lost the focus. */
+  private catchUp({relatedTarget}: FocusEvent): void {
+    const isWaiting = !this.isUnsaved && this.shown !== this.entry;
+    if (isWaiting && !this.isEditedAt(relatedTarget as Element | null)) this.update(this.entry);
   }
 
   private restoreDraft(): void {
@@ -144,7 +167,7 @@ export class EntryEditor implements Unsaved {
       ...typed, subject, isPutBack,
       item: this.matchItem(typed),
       address: this.entry.address,
-      seen: seen ?? session.asSeenOnPage(this.entry.seen),
+      seen: seen ?? session.asSeenOnPage(this.shown.seen),
       id: drawEditId(),
       title: `${label}: ${fields.title}`,
       page: currentPath(),
@@ -273,7 +296,7 @@ export class EntryEditor implements Unsaved {
     this.chosen = undefined;
     this.question = undefined;
     this.isOpen = false;
-    fillFields(this.setting.fields, this.entry);
+    this.showLatest();
     this.tell(message);
   }
 
@@ -296,7 +319,8 @@ export class EntryEditor implements Unsaved {
   }
 
   private draw(): void {
-    const {entry: saved, isOpen, isUnsaved, question} = this;
+    const {isOpen, isUnsaved, question} = this;
+    const saved = isUnsaved ? this.entry : this.shown;
     const canRestore = this.removed !== undefined;
     this.view.draw({saved, isOpen, isUnsaved, canRestore, question, ...this.report});
   }
