@@ -2,8 +2,9 @@
  * Records which files of a folder the kit has written, so that it replaces or deletes no others.
  *
  * Promises: a stranger's file stays in place. An edited file of the kit is moved to former/ when it
- * has to go. The record has digests instead of names, and git ignores it. A line is added before
- * its file appears, so a kill leaves no file of the kit unrecorded.
+ * has to go, and so is an adopted file without the kit's mark. The record has digests instead of
+ * names, and git ignores it. A line is added before its file appears, so a kill leaves no file of
+ * the kit unrecorded.
  * Read next: report-files.ts; whole-files.ts.
  */
 import crypto from 'node:crypto';
@@ -24,7 +25,9 @@ export const IN_THE_WAY = 'the kit did not write this file, and needs its name. 
 export const RECORD_FOLDER = '.kit-files';
 /** The first line names the format. Each other line has the digests of a name and of a content. */
 const HEADING = 'Flotilla wrote these files (format 1)';
-const LINE = /^([\w-]{16}) (\d+-[\da-f]+)$/;
+const LINE = /^([\w-]{16}) (\d+-[\da-f]+(?: adopted)?)$/;
+/** This follows a content that the kit has found without a record, and may not have written. */
+const ADOPTED = ' adopted';
 /** Such a file has no mark of the kit, so it may just as well be a platform's export. */
 const UNMARKED = /\.(csv|zip)$/;
 
@@ -63,7 +66,9 @@ export class OwnFiles {
 
   isAsRecorded(name: string, place = this.placeOf(name)): boolean {
     const contents = this.contentsByName.get(nameDigest(name));
-    return contents?.has(fileDigest(place) ?? '') === true;
+    if (contents === undefined) return false;
+    const content = fileDigest(place) ?? '';
+    return contents.has(content) || contents.has(content + ADOPTED);
   }
 
   /** True if the file is as some kit has written it, here or in a colleague's clone. */
@@ -100,7 +105,7 @@ export class OwnFiles {
 
   /** Afterwards the file may be replaced without a loss. @throws CannotWrite */
   makeRoom(name: string, place = this.placeOf(name)): void {
-    if (!isFileOrLink(place) || this.isUnchanged(name, place)) return;
+    if (!isFileOrLink(place) || this.mayDelete(name, place)) return;
     if (this.isBlocked(name, place)) {
       throw new CannotWrite(`cannot write ${place}`, new Error(IN_THE_WAY));
     }
@@ -110,7 +115,7 @@ export class OwnFiles {
   /** Leaves a stranger's file in place. */
   remove(name: string, place = this.placeOf(name)): void {
     if (!isFileOrLink(place)) return;
-    if (this.isUnchanged(name, place)) removeNow(place);
+    if (this.mayDelete(name, place)) removeNow(place);
     else if (this.knows(name)) this.setAside(name, place);
     else return;
     removeEmptyFolders(name, place);
@@ -147,6 +152,18 @@ export class OwnFiles {
     if (!this.hasRecord()) this.save(this.contentsByName);
   }
 
+  private mayDelete(name: string, place: string): boolean {
+    return this.isUnchanged(name, place) && !this.isOnlyAdopted(name, place);
+  }
+
+  private isOnlyAdopted(name: string, place: string): boolean {
+    const contents = [...this.contentsByName.get(nameDigest(name)) ?? []];
+    // Most files were never adopted, and need not be read again.
+    if (!contents.some(known => known.endsWith(ADOPTED))) return false;
+    const content = fileDigest(place) ?? '';
+    return contents.includes(content + ADOPTED) && !contents.includes(content);
+  }
+
   /** A pull changes files, but not the record. Git has them, so a wrong guess loses nothing. */
   private isPulled(name: string): boolean {
     if (!this.kind.hasKitForm(name, this.placeOf(name))) return false;
@@ -165,7 +182,9 @@ export class OwnFiles {
     const contentsByName: ContentsByName = new Map();
     if (!this.hasRecord()) {
       for (const [name, place] of this.kind.listEarlier(this.folder)) {
-        addContent(contentsByName, nameDigest(name), fileDigest(place) ?? '');
+        const content = fileDigest(place) ?? '';
+        const recorded = UNMARKED.test(name) ? content + ADOPTED : content;
+        addContent(contentsByName, nameDigest(name), recorded);
       }
       return contentsByName;
     }

@@ -1,4 +1,4 @@
-/** Stored results of every form lose all their reports when they are cleared, and nothing else. */
+/** Stored results of every form lose their reports when they are cleared, and nothing else. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ import {printedBy} from '../course-folder/trial-course';
 import {filesBelow} from './archive';
 import {unpacked} from './fixtures';
 
-/** Each row has a release, an archive and the results in it. Only the last has a record. */
+/** Each row has a release, an archive and the results in it. Only the last two have a record. */
 const STORED = [
   ['25e3bf6', 'results', 'class'],
   ['25e3bf6', 'results', 'merged'],
@@ -16,6 +16,7 @@ const STORED = [
   ['f79e97c2', 'zeros', 'course/results'],
   ['e1ceed97', 'reports', 'results'],
   ['kit-files-1', 'reports', 'results'],
+  ['kit-files-2', 'reports', 'results'],
 ] as const;
 const NO_REPORT = /^(?:\.|journal|merged|verdicts|hand-ins|failures|findings|former)/;
 
@@ -35,8 +36,13 @@ for (const [release, archive, inner] of STORED) {
         ['report/dean.html', 'mine'],
       ]);
       writeFilesInto(results, mine);
+      const unmarked = reports.filter(name => /\.(csv|zip)$/.test(name) && !mine.has(name));
+      const adopted = release === 'kit-files-1' ? [] : unmarked;
 
-      expect(await printedBy(() => clearReports(results))).to.equal('');
+      const printed = await printedBy(() => clearReports(results));
+      expect(printed.split('\n').filter(line => line !== '')).to.have.length(adopted.length);
+      expect(filesBelow(results).filter(name => name.startsWith('former/edited-')))
+        .to.have.members(adopted.map(name => `former/edited-1/${name}`));
       expect(reports).to.include('grades.csv');
       expect(listReports()).to.deep.equal([...mine.keys()]);
     });

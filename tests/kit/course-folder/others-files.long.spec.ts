@@ -154,6 +154,24 @@ describe('somebody\'s own files in a course', () => {
     for (const name of STRANGERS) expect(read(name)).to.equal(`mine: ${name}`);
   });
 
+  for (const platform of ['canvas', 'moodle']) {
+    it(`include an export among reports without a record, in a course on ${platform}`, async () => {
+      const exported = course.read('students.csv');
+      const ids = ['id', 's100', 's101', 's102', 's103', 's104'];
+      if (platform === 'moodle') course.write('course/students.csv', ids.join('\n'));
+      course.edit({platform});
+      await report();
+      course.write('course/results/canvas.csv', exported);
+      removeNow(at('.kit-files'));
+      // A save on the page adopts the files, and a later command writes the reports.
+      holdUploads(course.results);
+      expect(await report()).to.match(/canvas\.csv may have your changes, so it was moved to /);
+      expect(await adjust()).to.not.include('was moved');
+      expect(filesBelow(at('former'))).to.deep.equal(['edited-1/canvas.csv']);
+      expect(read('former/edited-1/canvas.csv')).to.equal(exported);
+    });
+  }
+
   it('are not confused with the reports of a command that was killed', async () => {
     const {renameSync} = fs;
     const kill = sinon.stub(fs, 'renameSync').callsFake((from, to) => {
