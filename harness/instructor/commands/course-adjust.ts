@@ -34,6 +34,7 @@ import {naming} from '../people/who-is-who';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
+import {describeUnrecorded} from './unrecorded-text';
 import {findTimeMatters, notesOnExcess} from './course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from './grade-options';
@@ -68,9 +69,9 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
   const before = change.journal.currentGrades();
   const {people} = before;
   const target = targetNamed(request.part, course.policy);
-  const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
-    : findAllInClass(people, request.student, labOf(target))
-      .map(student => ({...student, points: pointsFrom(request, target)}));
+  const list = /\.csv$/i.test(request.student) ? readList(request, people, target) : undefined;
+  const lines = list?.lines ?? findAllInClass(people, request.student, labOf(target))
+    .map(student => ({...student, points: pointsFrom(request, target)}));
   const {act, warnings} = makeAdjustAct(lines, before, reportedCourse(course).readFiles);
   const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
   recordOnce(change.journal.file, {
@@ -78,7 +79,7 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
     addsUp: lines.some(({points}) => points.replaces !== true),
     record(id) {
       change.record({...act, id});
-      for (const warning of warnings) change.say(warning);
+      for (const warning of [...list?.notes ?? [], ...warnings]) change.say(warning);
     },
     finish: () => reportAdjustment(change, act, lines, cell),
   });
@@ -141,9 +142,9 @@ function pointsFrom(
   return {...part, points, reason, ...sign === '' && 'column' in target ? {replaces: true} : {}};
 }
 
-function linesInList(
+function readList(
   {student: file, points: extra}: AdjustRequest, people: People, target: Target,
-): readonly AdjustLine[] {
+): {readonly lines: readonly AdjustLine[]; readonly notes: readonly string[]} {
   if (extra !== undefined) throw new WrongUse(`${file} has the points: leave out "${extra}"`);
   const table = readStudentTable(file);
   if (table.columnOf(TITLES.key) >= 0) {
@@ -171,8 +172,13 @@ function linesInList(
   });
   const twice = lines.find(({person}, n) => lines.findIndex(one => one.person === person) < n);
   if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
-  if (lines.length > 0) return lines;
-  throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+  if (points < 0) {
+    throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+  }
+  const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target});
+  const notes = unrecorded === undefined ? [] : [`${file}: ${unrecorded}`];
+  if (lines.length > 0) return {lines, notes};
+  throw new WrongUse(notes[0] ?? `${file} has no points: its column "points" is empty`);
 }
 
 /** Without quotes, a decimal comma makes two cells of 7,5. @throws WrongUse */
