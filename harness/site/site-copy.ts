@@ -7,6 +7,7 @@
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {refuseSolutionsOnSite} from '../instructor/commands/early-solutions';
 import {refuseFilledSkeleton} from '../instructor/commands/filled-skeleton';
 import {findCourseFolder, openCourse} from '../instructor/course-folder/course';
 import {choiceBehind} from '../instructor/handout/carried-choice';
@@ -69,6 +70,7 @@ function chooseCopy(options: SiteOptions): SiteCopy {
     return {...readRelease(studentKitFolder, 'course release'), title: name};
   }
   const choice = {...choose(labs), isSelfStudy: true, beginsOnShortWay: true};
+  refuseSolutionsOnSite(choice);
   refuseFilledSkeleton(choice);
   return {title: TITLE, choice, files: nextRelease(choice).files, isReleased: false};
 }

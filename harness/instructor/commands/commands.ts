@@ -93,7 +93,7 @@ function addHandoutCommand(program: Command): void {
       'the instructions for coding assistants: tutor, free or none (default: tutor)')
     .option('--answers', 'include the answers to the pages\' Questions')
     .option('--no-answers', 'leave those answers out of the next release')
-    .option('--hunts', 'include the bug hunts, which contain compiled copies of the solution')
+    .option('--hunts', 'include the bug hunts, and so the compiled solutions of the named labs')
     .option('--policy <file>', 'show the points and due dates of this policy')
     .option('--proof <extent>', 'how thoroughly to check the students\' copy: all or quick', 'all')
     .option('--no-proof', 'do not check the students\' copy')

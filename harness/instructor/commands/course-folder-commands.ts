@@ -54,7 +54,7 @@ function addReleaseCommand(course: Command): void {
     .description('give students new labs, corrected tests and new dates, in student-kit/')
     .argument('[labs...]', 'labs to add, such as 1-2; labs released earlier stay')
     .option('--unlock <labs...>', 'give students the solutions of these labs: log, 3, 7a')
-    .option('--hunts', 'include the bug hunts, which contain compiled copies of the solution')
+    .option('--hunts', 'include the bug hunts, and so the compiled solutions of the named labs')
     .option('--proof <extent>', 'how thoroughly to check the students\' copy: all or quick', 'all')
     .option('--no-proof', 'do not check the students\' copy')
     .option('--anyway', DROP_TEXT)

@@ -13,14 +13,14 @@ import {WrongUse} from '../../system/wrong-use';
 import {notesOnOffsets} from './grade-options';
 import {handOut} from './handout';
 import type {HandoutOptions} from './handout';
+import {writeCourseRelease} from './release-words';
 
 type ReleaseOptions = CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | 'proof' | 'anyway'>;
 
 export async function courseReleaseCommand(
   labs: readonly string[], options: ReleaseOptions,
 ): Promise<void> {
-  const opened = openCourse(options);
-  const {folder, studentKitFolder, policy, settings: {handout = {}}} = opened;
+  const {folder, studentKitFolder, policy, settings: {handout = {}}} = openCourse(options);
   if (labs.length === 0 && listReleases(studentKitFolder).length === 0) {
     throw new WrongUse('nothing is released yet: name the first labs, as in course release 1-2');
   }
@@ -30,5 +30,9 @@ export async function courseReleaseCommand(
     out: path.relative(process.cwd(), studentKitFolder) || studentKitFolder,
     unlock: [...handout.unlock ?? [], ...options.unlock ?? []],
     hunts: options.hunts === true, proof: options.proof, anyway: options.anyway,
-  }, {policy, opened, pages: new OwnPages(folder), localFolder: localFolderOf(folder)});
+  }, {
+    policy, pages: new OwnPages(folder), localFolder: localFolderOf(folder),
+    expectsHunts: handout.hunts === true,
+    writeCommand: advised => writeCourseRelease(options, advised),
+  });
 }

@@ -1,57 +1,108 @@
 /**
- * Stops a release that would give a class the compiled solution of a lab that is still open.
+ * Stops a release or a site that would give away the compiled solution of a lab with points.
  *
- * A lab is open while it has points and is not yet due for every student.
- * Promises: the clock decides only whether a release is made, and never what it contains. Unlocked
- * files, and solutions that the last release has, stop nothing.
+ * Such a solution leaves only by --unlock, or by --hunts on a command that names its lab. Dates
+ * play no part, because late work may earn points for any length of time.
+ * Promises: a refusal has a command that goes on. Solutions in the last release stop nothing.
  * Read next: handout/recoverable-labs.ts, which lists those solutions; filled-skeleton.ts.
  */
 import {FINISHED} from '../../protocols/given-files';
+import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
-import type {CourseFolder} from '../course-folder/course';
-import {currentGrades} from '../course-folder/course-journal';
 import {choiceBehind} from '../handout/carried-choice';
-import {isUnlocked, neededFiles} from '../handout/choice';
+import {huntedIn, isUnlocked, listUnhuntedLabs, neededFiles} from '../handout/choice';
 import type {Choice, OwnedFile} from '../handout/choice';
 import {listHuntedFiles, nameLabs} from '../handout/recoverable-labs';
 import type {LastRelease} from '../handout/releases';
-import {listOwnSections, NO_SECTION} from '../points/due-dates';
-import type {DueFor} from '../points/due-dates';
-import {lateRuleFrom} from '../points/late-rule';
-import {deadlineMs} from '../points/missed-labs';
-import {PersonalActs} from '../points/personal-acts';
 import {DEFAULT_POLICY, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 
-const DAY_MS = 86_400_000;
+/** An advised command differs from the refused one only in these words. */
+export interface AdvisedRelease {
+  /** This is a list such as '1,3-5'. It is empty if the command names no lab. */
+  readonly labs: string;
+  /** These labs are unlocked in addition. */
+  readonly unlock: readonly string[];
+  readonly hunts: boolean;
+}
 
 export interface Releasing {
   readonly last: Pick<LastRelease, 'files' | 'labs'> | undefined;
   /** The labs that this command names. With --hunts, the instructor asks for their solutions. */
   readonly named: readonly Lab[];
+  readonly asksForHunts: boolean;
   readonly policy: Policy | undefined;
-  readonly course: CourseFolder | undefined;
+  writeCommand(advised: AdvisedRelease): string;
 }
 
-interface OpenLab {
-  readonly lab: Lab;
-  readonly why: string;
-}
+const LATE_WORK = 'Even after a due date, late work may still earn points.';
 
 /** @throws WrongUse */
 export function refuseEarlySolutions(choice: Choice, releasing: Releasing): void {
   if (choice.isSelfStudy === true) return;
-  const shipped = listShippedFiles(releasing.last);
-  const isNew = ({file}: OwnedFile): boolean => !shipped.includes(file);
-  const omitted = findOpenLabs(neededFiles(choice).filter(isNew), releasing);
-  if (omitted.length > 0) throw new WrongUse(explainOmitted(omitted, releasing));
-  const unasked = listHuntedFiles(choice)
-    .filter(isNew)
-    .filter(({file, lab}) => !isUnlocked(choice, file) && !releasing.named.includes(lab));
-  const hunted = findOpenLabs(unasked, releasing);
-  if (hunted.length > 0) throw new WrongUse(explainHunted(hunted, choice, releasing));
+  const {last, named, asksForHunts, policy, writeCommand} = releasing;
+  const shipped = listShippedFiles(last);
+  const omitted = findLabsWithPoints(neededFiles(choice), shipped, policy);
+  const unnamed = findLabsWithPoints(listLockedHuntedFiles(choice), shipped, policy)
+    .filter(lab => !named.includes(lab) && !omitted.includes(lab));
+  if (omitted.length === 0 && unnamed.length === 0) return;
+
+  // A first release has only the labs that it names, and hunts end at the last one that is named.
+  const kept = last === undefined ? choice.labs : named;
+  const lastHunted = unnamed.length === 0 ? [] : huntedIn(choice).slice(-1);
+  const giveAway = writeCommand({
+    labs: writeLabRanges([...kept, ...unnamed, ...lastHunted]),
+    unlock: omitted.map(({number}) => String(number)),
+    hunts: asksForHunts,
+  });
+  const reasons = [
+    ...omitted.length === 0 ? [] : [`${nameLabs(omitted)}, which your labs run on`],
+    ...unnamed.length === 0 ? [] : [`${nameLabs(unnamed)}, which the hunts contain`],
+  ];
+  const refusal = 'nothing was released, because students would get the compiled solution of ' +
+    `${reasons.join(', and of ')}. ${LATE_WORK}`;
+  if (omitted.length === 0) {
+    throw new WrongUse(`${refusal} Wait, or give the solutions away: ${giveAway}`);
+  }
+  const missing = listMissingLabs(choice, shipped, policy);
+  const labs = writeLabRanges([...kept, ...missing]);
+  const releaseToo = writeCommand({labs, unlock: [], hunts: false});
+  throw new WrongUse(`${refusal} Release ${nameLabs(missing)} too (${releaseToo}), or give the ` +
+    `solutions away: ${giveAway}`);
+}
+
+/** A site without a release has no way to unlock a lab. @throws WrongUse */
+export function refuseSolutionsOnSite(choice: Choice): void {
+  const omitted = findLabsWithPoints(neededFiles(choice), []);
+  if (omitted.length === 0) return;
+  const labs = writeLabRanges([...choice.labs, ...listMissingLabs(choice, [])]);
+  throw new WrongUse('the site was not made, because every visitor would get the compiled ' +
+    `solution of ${nameLabs(omitted)}, which your labs run on. ${LATE_WORK} ` +
+    `To include the earlier labs, use --labs ${labs}`);
+}
+
+/** Returns the labs that a later command must name to add the missing hunts, such as '1,3-4'. */
+export function writeLabsForHunts(choice: Choice): string {
+  const shipped = listHuntedFiles(choice).map(({file}) => file);
+  const contained = listLockedHuntedFiles({...choice, withHunts: choice.labs})
+    .filter(({file, lab}) => !shipped.includes(file) && choice.labs.includes(lab))
+    .map(({lab}) => lab);
+  return writeLabRanges([...contained, ...listUnhuntedLabs(choice)]);
+}
+
+/** Lists the labs to add so that none with points is omitted. An added lab may need more. */
+function listMissingLabs(
+  choice: Choice, shipped: readonly string[], policy?: Policy,
+): readonly Lab[] {
+  const omitted = findLabsWithPoints(neededFiles(choice), shipped, policy);
+  if (omitted.length === 0) return [];
+  const further = listMissingLabs({...choice, labs: [...choice.labs, ...omitted]}, shipped, policy);
+  return allLabs().filter(lab => omitted.includes(lab) || further.includes(lab));
+}
+
+function listLockedHuntedFiles(choice: Choice): readonly OwnedFile[] {
+  return listHuntedFiles(choice).filter(({file}) => !isUnlocked(choice, file));
 }
 
 function listShippedFiles(last: Releasing['last']): readonly string[] {
@@ -62,70 +113,19 @@ function listShippedFiles(last: Releasing['last']): readonly string[] {
   return [...compiled, ...listHuntedFiles(choiceBehind(last)).map(({file}) => file)];
 }
 
-function findOpenLabs(files: readonly OwnedFile[], releasing: Releasing): readonly OpenLab[] {
-  const {policy = DEFAULT_POLICY, course} = releasing;
-  return [...new Set(files.map(({lab}) => lab))].flatMap(lab => {
-    const why = worthOf(policy, lab) === 0 ? undefined : whyNotDue(lab.number, policy, course);
-    return why === undefined ? [] : [{lab, why}];
-  });
+function findLabsWithPoints(
+  files: readonly OwnedFile[], shipped: readonly string[], policy: Policy = DEFAULT_POLICY,
+): readonly Lab[] {
+  const labs = files.filter(({file}) => !shipped.includes(file)).map(({lab}) => lab);
+  return [...new Set(labs)].filter(lab => worthOf(policy, lab) > 0);
 }
 
-function whyNotDue(
-  lab: number, policy: Policy, course: CourseFolder | undefined,
-): string | undefined {
-  if (policy.labs[lab]?.due === undefined) return 'no due date';
-  const sectionsFor = (): readonly string[] => [NO_SECTION, ...Object.keys(policy.sections ?? {})];
-  if (deadlineMs(lab, {entries: [], sectionsFor}, policy) >= Date.now()) return 'not yet due';
-  // The policy's extensions count from the latest tutor group's date, because no roster is read.
-  const ofPolicy = {entries: Object.values(policy.students), sectionsFor};
-  const recorded = course === undefined ? [] : listRecordedExtensions(course, lab);
-  const lastMs = Math.max(...[ofPolicy, ...recorded].map(one => deadlineMs(lab, one, policy)));
-  if (lastMs >= Date.now()) return 'an extension is running';
-  const mayBeFree = lastMs + mostFreeDays(policy) * DAY_MS >= Date.now();
-  return mayBeFree ? 'free late days may be running' : undefined;
-}
-
-/** A student may have saved all free and excused days for one lab. */
-function mostFreeDays({late, students}: Policy): number {
-  const {free, unitsPerDay} = lateRuleFrom(late);
-  const excused = Object.values(students).map(({excusedDays = 0}) => excusedDays);
-  return free / unitsPerDay + Math.max(0, ...excused);
-}
-
-/** Lists each row's extensions from `course extend` and from Moodle's worksheets. */
-function listRecordedExtensions(course: CourseFolder, lab: number): readonly DueFor[] {
-  const {acts, people, reach} = currentGrades(course);
-  const personal = new PersonalActs(acts, people, reach);
-  return people.rows.map(row => ({
-    entries: personal.extensionsFor(row.people, lab, row),
-    sectionsFor: () => row.people.flatMap(listOwnSections),
-  }));
-}
-
-function explainOmitted(open: readonly OpenLab[], {course}: Releasing): string {
-  const [those, them] = open.length === 1 ? ['that lab', 'it'] : ['those labs', 'them'];
-  const settings = course === undefined ? 'a --policy' : 'course.json';
-  const numbers = open.map(({lab}) => lab.number).join(' ');
-  return `nothing was released, because your labs run on ${describeOpen(open)}, so students ` +
-    `would get a compiled solution that earns points. Release ${those} too, give ${them} ` +
-    `0 points in ${settings}, or give the solution away with --unlock ${numbers}`;
-}
-
-function explainHunted(open: readonly OpenLab[], choice: Choice, releasing: Releasing): string {
-  const {last, named, course} = releasing;
-  const numbers = choice.labs
-    .filter(lab => last === undefined || named.includes(lab) || open.some(one => one.lab === lab))
-    .map(({number}) => number);
-  const words = course === undefined
-    ? `--labs ${numbers.join(',')}` : `course release ${numbers.join(' ')}`;
-  return `nothing was released, because the hunts contain ${describeOpen(open)}, so students ` +
-    'would get a compiled solution that earns points. Release the hunts later, or name each lab ' +
-    `whose solution students may have: ${words} --hunts`;
-}
-
-/** Returns a text such as 'labs 1, 2 (no due date) and lab 3 (not yet due)'. */
-function describeOpen(open: readonly OpenLab[]): string {
-  return [...groupedBy(open, ({why}) => why)]
-    .map(([why, labs]) => `${nameLabs(labs.map(({lab}) => lab))} (${why})`)
-    .join(' and ');
+/** Returns a list such as '1,3-5'. */
+function writeLabRanges(labs: readonly Lab[]): string {
+  const numbers = allLabs().filter(lab => labs.includes(lab)).map(({number}) => number);
+  const firsts = numbers.filter(number => !numbers.includes(number - 1));
+  const lasts = numbers.filter(number => !numbers.includes(number + 1));
+  return firsts
+    .map((first, index) => (first === lasts[index] ? `${first}` : `${first}-${lasts[index]}`))
+    .join(',');
 }

@@ -6,7 +6,6 @@
  * failed, 2 when it cannot be made as asked. Nothing is left behind unless it is 0.
  * Read next: handout/next-release.ts; handout/copy-files.ts.
  */
-import type {CourseFolder} from '../course-folder/course';
 import {carriedChoice, listNamedLabs} from '../handout/carried-choice';
 import type {AskedChoice} from '../handout/carried-choice';
 import {ASSISTANTS, huntedIn, isUnlocked, listUnhuntedLabs, unlockedNames} from '../handout/choice';
@@ -26,13 +25,16 @@ import {counted} from '../../world/text-layout';
 import {definedFields} from '../../host/json';
 import {kitBuild} from '../../parts/build';
 import {EXIT} from '../../cli/exit-codes';
-import {refuseEarlySolutions} from './early-solutions';
+import {refuseEarlySolutions, writeLabsForHunts} from './early-solutions';
+import type {Releasing} from './early-solutions';
 import {refuseFilledSkeleton} from './filled-skeleton';
 import {policyForCopy} from './grade-options';
 import {checkReleasedText, notesOnOwnPages} from './release-text';
+import {writeHandout} from './release-words';
 import {releasedVersions} from './unreleased';
 import {leave, print} from '../../cli/leave';
 import {swallowed} from '../../cli/options';
+import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 
 export interface HandoutOptions {
@@ -55,9 +57,10 @@ export async function handoutCommand(options: HandoutOptions): Promise<void> {
   await handOut(options);
 }
 
-interface ReleasingCourse extends CourseText {
+interface ReleasingCourse extends CourseText, Pick<Releasing, 'writeCommand'> {
   readonly policy: Policy;
-  readonly opened: CourseFolder;
+  /** True if the course has the setting `handout.hunts`. */
+  readonly expectsHunts: boolean;
 }
 
 /** A course's folder may also lie inside the kit. */
@@ -75,8 +78,11 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
   process.once('exit', () => building.clean());
   try {
     let choice: Choice = {...carriedChoice(asked, building.last), ownPages: pages?.sources};
-    refuseEarlySolutions(choice,
-      {last: building.last, named: listNamedLabs(asked), policy, course: course?.opened});
+    refuseEarlySolutions(choice, {
+      last: building.last, named: listNamedLabs(asked), asksForHunts: asked.hunts, policy,
+      writeCommand: course?.writeCommand ??
+        (advised => writeHandout({...options, out, policy: file}, asked, advised)),
+    });
     refuseFilledSkeleton(choice, building.last?.files);
     const textNotes = [
       ...pages === undefined ? [] : notesOnOwnPages(pages),
@@ -142,9 +148,13 @@ function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
 /** An instructor who has asked for hunts before may expect them in a new lab too. */
 function notesOnHunts(choice: Choice, course: ReleasingCourse | undefined): readonly string[] {
   const without = listUnhuntedLabs(choice);
-  const isExpected = huntedIn(choice).length > 0 || course?.opened.settings.handout?.hunts === true;
+  const isExpected = huntedIn(choice).length > 0 || course?.expectsHunts === true;
   if (!isExpected || without.length === 0) return [];
-  return [`no hunts yet: ${nameLabs(without)}. After the due date, release again with --hunts.`];
+  const labs = writeLabsForHunts(choice);
+  const words = course === undefined
+    ? shellOption('--labs', labs) : `course release ${labs.replaceAll(',', ' ')}`;
+  return [`no hunts yet: ${nameLabs(without)}. Hunts contain solutions, so wait until you accept ` +
+    `no more late work. Then release them with: ${words} --hunts`];
 }
 
 async function build(

@@ -22,18 +22,29 @@ describe('the releases of a course', () => {
   it('stop before an omitted lab with points, as handout does, and leave nothing', () => {
     const {code, err} = release('1', '3');
     expect(code).to.equal(2);
-    expect(err).to.match(/^flotilla: nothing was released, .* lab 2 .*--unlock 2\n$/);
+    expect(err).to.match(/^flotilla: nothing was released, .* lab 2, .*\n$/)
+      .and.include('(npx flotilla course release 1-3 --no-proof)')
+      .and.include('away: npx flotilla course release 1 3 --no-proof --unlock 2\n');
     expect(fs.readdirSync(trial.folder).filter(name => name.includes('student-kit')))
       .to.deep.equal([]);
     const plain = flotilla(['handout', '--labs', '3-5', '--no-proof', '--out', trial.at('copy')]);
     expect(plain.code).to.equal(2);
-    expect(plain.err).to.include('labs 1, 2 (no due date)').and.include('--policy');
+    expect(plain.err).to.match(/handout --out .*copy"? --labs 3-5 --no-proof --unlock 1 2\n$/);
+    const site = flotilla(['site', trial.at('site'), '--labs', '4']);
+    expect(site.code).to.equal(2);
+    expect(site.err).to.match(/^flotilla: the site was not made, .* use --labs 1-4\n$/);
+    expect(['copy', 'site'].filter(name => fs.existsSync(trial.at(name)))).to.deep.equal([]);
   });
 
   it('bring hunts only for --hunts, and never with the log\'s methods of lab 7b', () => {
     const packed = 'student-kit/harness/tutor/hunt/packed';
-    expect(release('1-3', '--hunts').out).to.include('hunts: lab 3\n');
-    expect(release('4').out).to.include('no hunts yet: lab 4.');
+    const past = {due: '2020-11-10T12:00:00Z'};
+    trial.edit({labs: {1: past, 2: past, 3: past}});
+    expect(release('1-3').out).to.match(/no hunts yet: lab 3\..*: course release 1 3 --hunts\n/);
+    const [, advised = ''] = /away: npx flotilla (.*)\n$/.exec(release('--hunts').err) ?? [];
+    expect(advised).to.equal('course release 1 3 --no-proof --hunts');
+    expect(flotilla(advised.split(' '), {}, trial.folder).out).to.include('hunts: lab 3\n');
+    expect(release('4').out).to.match(/no hunts yet: lab 4\..*: course release 4 --hunts\n/);
     expect(fs.readdirSync(path.join(trial.folder, packed))).to.deep.equal(['3-replication.txt']);
     expect(trial.read('student-kit/HANDOUT.md')).to.include('hunt replication')
       .and.not.include('hunt commit');

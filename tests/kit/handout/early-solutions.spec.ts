@@ -1,24 +1,27 @@
-/** A class gets no solution of a lab that has points and is not yet due, unless it is named. */
+/** A class gets no solution of a lab with points, unless the command names that lab. */
 import {expect} from 'chai';
-import sinon from 'sinon';
-import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
-import {refuseEarlySolutions} from '../../../harness/instructor/commands/early-solutions';
-import type {Releasing} from '../../../harness/instructor/commands/early-solutions';
+import {
+  refuseEarlySolutions, refuseSolutionsOnSite,
+} from '../../../harness/instructor/commands/early-solutions';
+import type {AdvisedRelease, Releasing} from '../../../harness/instructor/commands/early-solutions';
+import {writeCourseRelease, writeHandout} from '../../../harness/instructor/commands/release-words';
 import {carriedChoice, listNamedLabs} from '../../../harness/instructor/handout/carried-choice';
-import {huntedIn} from '../../../harness/instructor/handout/choice';
+import {choose, huntedIn} from '../../../harness/instructor/handout/choice';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import type {Policy} from '../../../harness/instructor/points/policy';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {shippedLabs} from '../shipped-labs';
 
 const PAST = {due: '2020-11-10T12:00:00Z'};
-const NOW = '2020-11-12T12:00:00Z';
-const FUTURE = {due: '2020-11-14T12:00:00Z'};
 const HUNT_3 = 'harness/tutor/hunt/packed/3-replication.txt';
+const NO_OPTIONS = {comments: undefined, assistant: undefined, courseFor: undefined};
 
 interface Asked {
-  readonly labs?: string;
+  readonly labs?: string | undefined;
   readonly unlock?: readonly string[];
   readonly hunts?: boolean;
   readonly last?: Releasing['last'];
+  readonly settings?: Policy['labs'];
 }
 
 function released(labs: number[], files: readonly string[] = [], handout = {}): Releasing['last'] {
@@ -27,69 +30,41 @@ function released(labs: number[], files: readonly string[] = [], handout = {}): 
   return {labs, files: texts};
 }
 
+/** Returns the numbers of the labs with hunts. A refusal adds its commands to `advice`. */
+function release(
+  {labs, unlock = [], hunts = false, last, settings = {}}: Asked, advice: AdvisedRelease[] = [],
+): readonly number[] {
+  const asked = {labs, unlock, hunts, ...NO_OPTIONS};
+  const choice = carriedChoice(asked, last);
+  refuseEarlySolutions(choice, {
+    last, named: listNamedLabs(asked), asksForHunts: hunts,
+    policy: {...DEFAULT_POLICY, labs: settings},
+    writeCommand(advised) {
+      advice.push(advised);
+      return writeCourseRelease({proof: 'all', unlock}, advised);
+    },
+  });
+  return huntedIn(choice).map(({number}) => number);
+}
+
 describe('a release for a class', () => {
-  let trial: TrialCourse;
-  beforeEach(() => {
-    sinon.useFakeTimers({now: Date.parse(NOW), toFake: ['Date']});
-    trial = new TrialCourse({labs: {}});
-  });
-  afterEach(() => {
-    trial.remove();
-    sinon.restore();
+  it('may omit a needed lab only if that has no points, however long ago it was due', () => {
+    for (const settings of [{}, {2: PAST}]) {
+      expect(() => release({labs: '1,3', settings})).to.throw(WrongUse, 'solution of lab 2, ');
+    }
+    expect(() => release({labs: '1,3', settings: {2: {points: 0}}})).to.not.throw();
   });
 
-  /** Returns the numbers of the labs that have their hunts. */
-  function release({labs, unlock = [], hunts = false, last}: Asked): readonly number[] {
-    const course = trial.open();
-    const asked =
-      {labs, unlock, hunts, comments: undefined, assistant: undefined, courseFor: undefined};
-    const choice = carriedChoice(asked, last);
-    const named = listNamedLabs(asked);
-    refuseEarlySolutions(choice, {last, named, policy: course.policy, course});
-    return huntedIn(choice).map(({number}) => number);
-  }
-
-  const settingsOfLab2 = [
-    ['has no date', {}, 'no due date'],
-    ['is due later', {labs: {2: FUTURE}}, 'not yet due'],
-    ['is in its grace period', {labs: {2: PAST}, late: {graceMinutes: 3_000}}, 'not yet due'],
-    ['is due later for a tutor group',
-      {labs: {2: PAST}, sections: {B: {labs: {2: FUTURE}}}}, 'not yet due'],
-    ['is extended by the policy',
-      {labs: {2: PAST}, students: {s101: {labs: {2: {extraDays: 3}}}}}, 'an extension is running'],
-    ['free days cover', {labs: {2: PAST}, late: {daysFree: 3}}, 'free late days may be running'],
-    ['free hours and an excused day cover',
-      {labs: {2: PAST}, late: {hoursFree: 30}, students: {s101: {excusedDays: 1}}},
-      'free late days may be running'],
-    ['is past all free days', {labs: {2: PAST}, late: {daysFree: 1}}, undefined],
-    ['is past its date', {labs: {2: PAST}}, undefined],
-    ['is past its extension',
-      {labs: {2: PAST}, students: {s101: {labs: {2: {extraDays: 1}}}}}, undefined],
-    ['has no points', {labs: {2: {points: 0}}}, undefined],
-  ] as const;
-  for (const [title, settings, why] of settingsOfLab2) {
-    it(`${why === undefined ? 'may' : 'may not'} omit a needed lab that ${title}`, () => {
-      trial.edit(settings);
-      if (why === undefined) expect(() => release({labs: '1,3'})).to.not.throw();
-      else expect(() => release({labs: '1,3'})).to.throw(WrongUse, `run on lab 2 (${why})`);
-    });
-  }
-
-  it('waits for a student\'s newest extension, although she has handed in nothing', async () => {
-    trial.edit({labs: {2: PAST}});
-    const extend = (time: string) =>
-      printedBy(() => extendDueDate(trial.open(), {student: 'ben', lab: '2', time}));
-    await extend('3d');
-    expect(() => release({labs: '1,3'})).to.throw('lab 2 (an extension is running)');
-    await extend('1d');
-    expect(() => release({labs: '1,3'})).to.not.throw();
+  it('warns of late work, and advises no change to the course\'s settings', () => {
+    expect(() => release({labs: '1,3'})).to.throw(WrongUse).with.property('message')
+      .that.includes('late work may still earn points').and.not.match(/0 points|course\.json/);
   });
 
   it('guards the core labs that an elective runs on, and each part of lab 7', () => {
     for (const labs of ['11', '13']) {
-      expect(() => release({labs}), labs).to.throw('labs 1, 3, 4, 5, 6, 7 (no due date)');
+      expect(() => release({labs}), labs).to.throw('solution of labs 1, 3, 4, 5, 6, 7, ');
     }
-    expect(() => release({labs: '1-6,13', unlock: ['7a']})).to.throw(/lab 7 .* --unlock 7$/);
+    expect(() => release({labs: '1-6,13', unlock: ['7a']})).to.throw(/lab 7, .* --unlock 7a 7$/);
     expect(() => release({labs: '1-6,13', unlock: ['7']})).to.not.throw();
     expect(() => release({labs: '0,8-10,12'})).to.not.throw();
   });
@@ -98,7 +73,7 @@ describe('a release for a class', () => {
     const compiled = ['framing.ts', 'network.ts'].map(file => `harness/raft/finished/${file}`);
     const last = released([1, 3], compiled);
     expect(() => release({labs: '4', last})).to.not.throw();
-    expect(() => release({labs: '5', last})).to.throw('run on lab 4 (');
+    expect(() => release({labs: '5', last})).to.throw('solution of lab 4, ');
   });
 
   it('keeps its hunts, and gives a new lab none without --hunts', () => {
@@ -107,19 +82,65 @@ describe('a release for a class', () => {
     expect(release({labs: '4', hunts: true, last})).to.deep.equal([3, 4]);
   });
 
-  it('has hunts with an open lab\'s solution only if the command names that lab', () => {
-    const last = released([1, 2, 3, 4, 5]);
-    trial.edit({labs: {1: PAST, 3: PAST, 4: FUTURE, 5: FUTURE}});
-    expect(() => release({hunts: true, last}))
-      .to.throw(/hunts contain labs 4, 5 \(not yet due\).*: course release 4 5 --hunts$/);
-    expect(() => release({labs: '5', hunts: true, last})).to.throw('hunts contain lab 4 (');
-    expect(release({labs: '3', hunts: true, last})).to.deep.equal([3]);
-    expect(release({labs: '4-5', hunts: true, last})).to.deep.equal([3, 4, 5]);
-    expect(release({unlock: ['4-5'], hunts: true, last})).to.deep.equal([3, 4, 5]);
+  it('has hunts with a lab\'s solution only if the command names that lab', () => {
+    const settings = {1: PAST, 3: PAST, 4: PAST, 5: PAST};
+    const asked = {last: released([1, 2, 3, 4, 5]), hunts: true, settings};
+    expect(() => release(asked))
+      .to.throw(/labs 1, 3, 4, 5, which the hunts contain.* course release 1 3-5 --hunts$/);
+    expect(() => release({...asked, labs: '3'})).to.throw('solution of lab 1, ');
+    expect(release({...asked, labs: '1,3'})).to.deep.equal([3]);
+    expect(release({...asked, labs: '1-5'})).to.deep.equal([3, 4, 5]);
+    expect(release({...asked, labs: '4-5', unlock: ['1', '3']})).to.deep.equal([3, 4, 5]);
+    expect(release({...asked, labs: '3', settings: {1: {points: 0}}})).to.deep.equal([3]);
+  });
+
+  it('advises only commands that go on, and one of them has all the hunts that were meant', () => {
+    const lasts = [undefined, released([1]), released([1, 2, 3, 4, 5])];
+    const names = [undefined, ...shippedLabs().map(({number}) => String(number))];
+    const requests = lasts.flatMap(last => names.flatMap(labs =>
+      [false, true].map(hunts => ({last, labs, hunts, settings: {5: {points: 0}}}))));
+    let advisedCount = 0;
+    for (const asked of requests) {
+      const advice: AdvisedRelease[] = [];
+      try {
+        release(asked, advice);
+      } catch (error) {
+        expect(error).to.be.instanceOf(WrongUse);
+      }
+      const meant = huntedIn(carriedChoice({...asked, unlock: [], ...NO_OPTIONS}, asked.last));
+      for (const advised of advice) {
+        const hunted = release({...asked, ...advised, labs: advised.labs || undefined});
+        expect(hunted).to.deep.equal(advised.hunts ? meant.map(({number}) => number) : []);
+        advisedCount++;
+      }
+    }
+    expect(advisedCount).to.be.above(requests.length / 2);
+  });
+
+  it('repeats the other options in its advice', () => {
+    const advised = {labs: '1,3-4', unlock: ['2'], hunts: true};
+    expect(writeCourseRelease({course: 'my raft', proof: 'quick', anyway: true}, advised)).to.equal(
+      'npx flotilla course release 1 3-4 --course "my raft" --proof quick --anyway --unlock 2 ' +
+      '--hunts');
+    const asked = {...advised, ...NO_OPTIONS, unlock: ['log'], answers: false};
+    const options = {out: 'copy', policy: 'p.json', proof: false} as const;
+    expect(writeHandout(options, {...asked, guidance: 'less'}, advised)).to.equal(
+      'npx flotilla handout --out copy --policy p.json --guidance less --labs "1,3-4" ' +
+      '--no-answers --no-proof --unlock log 2 --hunts');
   });
 
   it('is stricter than an update of a copy for self-study', () => {
     const last = released([1, 2, 3], [HUNT_3], {selfStudy: true});
     expect(release({labs: '5', last})).to.deep.equal([3, 5]);
   });
+});
+
+describe('a site without a release', () => {
+  const ADVISED = [['4', '1-4'], ['1,3', '1-3'], ['13', '1-7,13']] as const;
+  for (const [labs, advised] of ADVISED) {
+    it(`stops at --labs ${labs}, and points to --labs ${advised}`, () => {
+      expect(() => refuseSolutionsOnSite(choose(labs))).to.throw(WrongUse, `--labs ${advised}`);
+      expect(() => refuseSolutionsOnSite(choose(advised))).to.not.throw();
+    });
+  }
 });
