@@ -33,6 +33,7 @@ import {
 } from './course-notes';
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
+import {findMissingWork, findUngradedLabs} from './missing-work';
 import {findCommonMatters} from './result-matters';
 import {findRulesMatters} from './rules-matters';
 import {findIgnoredSectionColumns} from './section-matters';
@@ -43,8 +44,8 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
   const findings = new Findings(course.resultsFolder);
   return [
     ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
-    ...findRulesMatters(grades),
-    ...asHarmless(findReleaseMatters(course)), ...findCommonMatters(findings, grades),
+    ...findRulesMatters(grades), ...findMissingWork(grades),
+    ...asHarmless(findReleaseMatters(course, grades)), ...findCommonMatters(findings, grades),
     ...findOutdatedMatters(course, grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
     ...joinedMatter(course.classList().notes, 'students.csv',
@@ -119,7 +120,8 @@ function findUnmerged(course: CourseFolder): readonly Matter[] {
   ];
 }
 
-function findReleaseMatters({folder, studentKitFolder, policy}: CourseFolder): readonly Matter[] {
+function findReleaseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  const {folder, studentKitFolder, policy} = course;
   try {
     const {sources, unused} = new OwnPages(folder).check();
     const changes = unreleasedChanges(studentKitFolder, policy, sources);
@@ -129,7 +131,7 @@ function findReleaseMatters({folder, studentKitFolder, policy}: CourseFolder): r
       headline: countOf(changes.length, 'change is not released', 'changes are not released'),
     };
     return [
-      ...changes.length === 0 ? [] : [unreleased],
+      ...changes.length === 0 ? [] : [unreleased], ...findUngradedLabs(course, grades),
       ...listingMatter('In no release, because no page links to them',
         unused.map(file => ({shown: `${PAGES_FOLDER}/${file}`})),
         [`file in ${PAGES_FOLDER}/ is not used`, `files in ${PAGES_FOLDER}/ are not used`],

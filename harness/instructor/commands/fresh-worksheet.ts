@@ -1,15 +1,17 @@
 /**
  * Takes in a worksheet from Moodle that comes without its download.
  *
- * Promises: it gives extensions, and the names of anonymous submissions. It changes no time, and no
- * known members of a group, because Moodle shows today's groups.
+ * Promises: it gives extensions, zeros and the names of anonymous submissions. It changes no time,
+ * and no known members of a group, because Moodle shows today's groups.
  * Read next: course-report.ts; newer-submissions.ts; reports/formats/moodle-record.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
 import type {CourseFolder} from '../course-folder/course';
 import type {PeopleLine} from '../journal/journal';
 import {listOf} from '../journal/run-line';
-import {hasReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET} from '../journal/worksheets';
+import {
+  hasNewWorksheet, hasReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET,
+} from '../journal/worksheets';
 import {findHiddenStudents, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
@@ -21,6 +23,7 @@ import {listNewestUploads} from '../reports/lab-downloads';
 import type {CourseChange} from './course-reports';
 import {keepWorksheetFinding} from './download-findings';
 import {forgottenIn} from './grade-setup';
+import {bringsWitness} from './missing-work';
 import {nameLabs} from './upload-files';
 
 const NO_TIMES = 'The worksheet has no submission time that the kit can read. Check in Moodle ' +
@@ -47,9 +50,9 @@ export function recordFreshWorksheet(
 ): ClassGrades {
   const before = change.record();
   const act = makeWorksheetAct(worksheet, labs, before, course.policy);
-  const isIgnored = act !== undefined && hasReplacedWorksheet(act, before.acts);
+  const isIgnored = hasReplacedWorksheet(act, before.acts);
   if (isIgnored) change.say(REPLACED_WORKSHEET);
-  else if (act !== undefined) {
+  else if (hasNewWorksheet(act, before.acts) || bringsWitness(act, before)) {
     const list = listRevealedNames(worksheet, labs, {course, grades: before});
     change.journal.record(act, list && {...list, act: act.id});
   }

@@ -1,21 +1,28 @@
 /**
- * Finds the submissions in Moodle's newest worksheet that are newer than the graded ones.
+ * Finds the work in Moodle's newest worksheet that the kit has not graded.
  *
- * Promises: a worksheet's time dates no submission here. It only raises a doubt.
+ * Promises: a worksheet's time dates no submission here. It only raises a doubt. An overdue student
+ * without a 0 is left to missing-work.ts.
  * Read next: gradebook-matters.ts; points/moodle-dates.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
-import {listWorksheets} from '../journal/worksheets';
+import {listWorksheets, saysReopened} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
+import {listConfirmed} from '../points/confirmations';
+import type {Grade} from '../points/grade';
 import {findMoodleEntries} from '../points/moodle-dates';
+import {MISSING_WORK} from '../points/witnesses';
 import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter} from '../reports/matters';
+import {asRepeated, listingMatter} from '../reports/matters';
 import type {CountedWords} from '../reports/matters';
 
 const NOT_GRADED: CountedWords =
   ['submission in Moodle is not graded yet', 'submissions in Moodle are not graded yet'];
+const REOPENED: CountedWords =
+  ['student with a 0 has a reopened attempt', 'students with a 0 have a reopened attempt'];
 const REMEDY = 'Download these submissions, and grade them with --moodle and a fresh worksheet';
 
 export function findNewerSubmissions(grades: ClassGrades): readonly Matter[] {
@@ -28,16 +35,30 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
   const {acts, people, grades, rowOf} = classGrades;
   const entryByPerson = findMoodleEntries(acts, people, lab);
   const findSeenMs = makeSeenTimeSearch(classGrades, lab);
-  const newer = grades.flatMap(grade => {
-    const members = rowOf(grade)?.people ?? [];
-    const seenMs = findSeenMs(members);
-    const times = members.flatMap(person => entryByPerson.get(person)?.submittedAt ?? [])
-      .filter(time => Date.parse(time) > seenMs);
+  const listEntries = (grade: Grade): readonly WorksheetEntry[] =>
+    rowOf(grade)?.people.flatMap(person => entryByPerson.get(person) ?? []) ?? [];
+  const newer = grades.filter(({unwitnessed}) => !unwitnessed?.includes(lab)).flatMap(grade => {
+    const seenMs = findSeenMs(rowOf(grade)?.people ?? []);
+    // The time in a reopened row is that of the reopening.
+    const times = listEntries(grade).filter(entry => !saysReopened(entry))
+      .flatMap(({submittedAt}) => submittedAt ?? []).filter(time => Date.parse(time) > seenMs);
     return times.length === 0 ? [] : [{submission: grade.submission, labs: [lab], times}];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
-  return listingMatter(what, newer, NOT_GRADED, REMEDY)
-    .map(matter => ({...matter, facts: newer.map(({times}) => times), isRepeated: true}));
+  const confirmed = listConfirmed(MISSING_WORK, acts, people).filter(item => item.lab === lab)
+    .flatMap(item => item.people);
+  const isZeroConfirmed = (grade: Grade): boolean =>
+    rowOf(grade)!.people.every(person => confirmed.includes(person));
+  const zeros = grades
+    .filter(grade => grade.missed?.includes(lab) && !grade.withdrawn?.includes(lab))
+    .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
+    .map(({submission}) => ({submission, labs: [lab]}));
+  return asRepeated([
+    ...listingMatter(what, newer, NOT_GRADED, REMEDY)
+      .map(matter => ({...matter, facts: newer.map(({times}) => times)})),
+    ...listingMatter(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
+      REOPENED, 'Downloads lack the earlier attempt, so fetch it from Moodle, and grade it'),
+  ]);
 }
 
 /** The search returns the time up to which the kit has seen these students' work in Moodle. */

@@ -137,6 +137,13 @@ export interface ConfirmedItem {
   readonly facts: string;
 }
 
+/** A download of the class, as a witness of missing work. */
+export interface Absence {
+  readonly lab: number;
+  /** The students who were due and not excused, and for whom it had nothing. */
+  readonly who: readonly StudentReference[];
+}
+
 export type ActDetails =
   | {
     readonly type: 'grade';
@@ -147,6 +154,8 @@ export type ActDetails =
     /** True if the grading had --file-times. */
     readonly acceptsFileTimes?: true;
     readonly worksheet?: WorksheetRecord;
+    /** Only a course stores these, since schema 12. */
+    readonly absences?: readonly Absence[];
   }
   | {readonly type: 'worksheet'; readonly worksheet: WorksheetRecord}
   | {readonly type: 'regrade'; readonly labs: readonly number[]}

@@ -17,7 +17,7 @@ import type {Member, PeopleLine, RunLine} from './journal';
 import {kitDigest} from '../grader/kit-digest';
 import {policyLine} from './last-policy';
 import {hasSamePolicy} from './telling-runs';
-import {isNewWorksheet, worksheetIn} from './worksheets';
+import {hasNewWorksheet} from './worksheets';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 
@@ -80,10 +80,9 @@ export function listOf(
     ? undefined : {kind: 'people', schema: 4, at: new Date().toISOString(), members};
 }
 
-/** A roster or a new worksheet may change points, even if every submission is known. */
-export function bringsLists({missing, act}: ClassOptions, {acts}: HandIns): boolean {
-  const worksheet = worksheetIn(act);
-  return missing !== undefined || worksheet !== undefined && isNewWorksheet(worksheet, acts);
+/** A roster, a new worksheet or a witness may change points, even if every submission is known. */
+export function bringsLists({missing, act, bringsWitness}: ClassOptions, {acts}: HandIns): boolean {
+  return missing !== undefined || bringsWitness === true || hasNewWorksheet(act, acts);
 }
 
 export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {

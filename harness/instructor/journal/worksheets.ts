@@ -23,6 +23,8 @@ export interface WorksheetEntry {
   readonly submittedAt?: string;
   /** Absent if the row has no submission, or the kit does not understand its status. */
   readonly isLate?: boolean;
+  /** The first part of Moodle's status, such as 'Reopened'. Kits up to 0.11.0 stored none. */
+  readonly state?: string;
   readonly isDraft?: true;
   /** True if the row may have an extension or a due date that the kit cannot read. */
   readonly isUnread?: true;
@@ -35,6 +37,15 @@ export interface WorksheetRecord {
   readonly entries: readonly WorksheetEntry[];
   /** True if no row says who its student is. Kits before 0.11.0 did not store this. */
   readonly hidesNames?: true;
+}
+
+export function saysNoSubmission({state = ''}: WorksheetEntry): boolean {
+  return /^No submission$/i.test(state);
+}
+
+/** Moodle's downloads have only the newest attempt, and a reopened one is still empty. */
+export function saysReopened({state = ''}: WorksheetEntry): boolean {
+  return /^Reopened\b/i.test(state);
 }
 
 /** Lists the records that count for a lab, the oldest first. */
@@ -66,18 +77,21 @@ export function hasReplacedWorksheet(act: ActLine, history: readonly ActLine[]):
   const undone = undoneIds(history);
   const acts = history.filter(({id}) => !undone.has(id)).map(withoutNewerFields);
   const wasGiven = acts.some(earlier => isDeepStrictEqual(worksheetIn(earlier), record));
-  return record !== undefined && wasGiven && isNewWorksheet(record, acts);
+  return wasGiven && hasNewWorksheet(withoutNewerFields(act), acts);
 }
 
 function withoutNewerFields(act: ActLine): ActLine {
   if (!('worksheet' in act) || act.worksheet === undefined) return act;
-  const entries = act.worksheet.entries.map(({participant: _number, ...entry}) => entry);
+  const entries =
+    act.worksheet.entries.map(({participant: _number, state: _state, ...entry}) => entry);
   const {hidesNames: _hidesNames, ...record} = act.worksheet;
   return {...act, worksheet: {...record, entries}};
 }
 
-/** Returns false if the record is already the newest in each lab that it counts for. */
-export function isNewWorksheet(record: WorksheetRecord, acts: readonly ActLine[]): boolean {
+/** Returns false if the act's record is already the newest in each lab that it counts for. */
+export function hasNewWorksheet(act: ActLine | undefined, acts: readonly ActLine[]): boolean {
+  const record = worksheetIn(act);
+  if (record === undefined) return false;
   const isSame = (other: WorksheetRecord | undefined): boolean => isDeepStrictEqual(other, record);
   const lists = record.labs.map(lab => listWorksheets(acts, lab)).filter(list => list.some(isSame));
   return lists.length === 0 || lists.some(list => !isSame(list.at(-1)));

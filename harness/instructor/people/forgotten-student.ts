@@ -136,7 +136,12 @@ export function actWithout(
   });
   if (act.type === 'grade') {
     const source = student.withoutMentions(act.source);
-    return {...act, source, ...act.worksheet && {worksheet: withoutRows(act.worksheet)}};
+    const absences = act.absences?.map(({lab, who}) =>
+      ({lab, who: who.filter(one => !isMeant(one) && !student.isMentionedIn(one.submission))}));
+    return {
+      ...act, source, ...absences && {absences},
+      ...act.worksheet && {worksheet: withoutRows(act.worksheet)},
+    };
   }
   if (act.type === 'worksheet') return {...act, worksheet: withoutRows(act.worksheet)};
   if (act.type === 'extend') {

@@ -314,8 +314,10 @@ export interface Grade {
   readonly unfinished?: Unfinished;
   /** Numbers of labs in which others were graded and this submission never was. */
   readonly notGraded?: readonly number[];
-  /** In a course, those of them that were due and not handed in. Only these are 0 points. */
+  /** In a course, those of them that are known not to be handed in. Only these are 0 points. */
   readonly missed?: readonly number[];
+  /** In a course, the overdue labs without a submission, for whose 0 the journal has no witness. */
+  readonly unwitnessed?: readonly number[];
   /** In a course, the labs of `notGraded` that were due. They count in `pointsMost`. */
   readonly overdue?: readonly number[];
   /** The labs of `notGraded` with a hand-in that the grader has not reached, or has failed on. */

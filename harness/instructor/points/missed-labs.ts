@@ -1,9 +1,10 @@
 /**
- * Finds the labs that a student of a course has missed: they were due, and nothing came.
+ * Finds the labs in which a student of a course can be overdue, and her deadline in each.
  *
  * Promises: pure, because the time is that of the journal's newest run. A submission that a stopped
  * run has not reached was handed in.
- * Read next: row-grade.ts; course-folder/course-journal.ts, which records that a date has passed.
+ * Read next: row-grade.ts; witnesses.ts, which decides whether an overdue lab is a 0;
+ * course-folder/course-journal.ts, which records that a date has passed.
  */
 import type {Policy} from './policy';
 import {ownDueDates} from './due-dates';
@@ -25,8 +26,8 @@ export interface Waiting {
 const MINUTE_MS = 60_000;
 
 /**
- * The labs of which a course knows who has handed in nothing. Labs that only older kits have graded
- * keep their old rules. A hand-in with a hidden name may be anybody's.
+ * Lists the graded labs of a course. Labs that only kits before schema 5 have graded keep their old
+ * rules. An anonymous lab is left out, because a submission with a hidden name may be anybody's.
  */
 export function findStrictLabs(
   {runs, acts}: HandIns, {owners, listed, anonymity}: People,
@@ -37,6 +38,11 @@ export function findStrictLabs(
     .flatMap(([{assignment}]) => assignment);
   return acts.flatMap(act => (act.type === 'grade' && act.schema >= 5 ? act.labs : []))
     .filter(lab => !hidden.includes(lab));
+}
+
+/** Without a class list, the class is everybody who has handed in. */
+export function isInClass(person: Person, {listed}: People): boolean {
+  return listed.size === 0 || listed.has(person);
 }
 
 export function findWaiting(

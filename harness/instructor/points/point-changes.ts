@@ -3,7 +3,7 @@
  *
  * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
  * row is no change. Every cell that a gradebook could get is compared. A missed lab's 0 is no
- * change if it comes from the lab's first grading, or from a date that has passed.
+ * change if it comes from the lab's first grading.
  * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
 import {gradedExtras} from './extras';
@@ -30,7 +30,7 @@ export interface StudentPoints {
   readonly total: number | undefined;
   readonly isHeld: boolean;
   readonly grade: Grade;
-  readonly source: Pick<ClassGrades, 'run' | 'strictLabs' | 'listNewlyDue'>;
+  readonly source: Pick<ClassGrades, 'run' | 'strictLabs'>;
 }
 
 /** One side is absent if the student has joined the class, or left it. */
@@ -148,8 +148,8 @@ function pairCorrectedIds(
 
 export function changesIn({before, after, strictLabs}: StudentPair): readonly PointChange[] {
   const student = (after ?? before)!;
-  const was = addZeros(before, after, strictLabs);
-  const is = addZeros(after, before, strictLabs);
+  const was = addZeros(before, strictLabs);
+  const is = addZeros(after, strictLabs);
   const changes = [...new Set([...was.keys(), ...is.keys()])]
     .map(cell => ({student, cell, before: was.get(cell), after: is.get(cell)}))
     .filter(change => change.before !== change.after);
@@ -159,15 +159,13 @@ export function changesIn({before, after, strictLabs}: StudentPair): readonly Po
     : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
 }
 
-/** Returns her cells, with each missed lab that has not merely become due since the other state. */
+/** Returns her cells, with a 0 for each of these labs that she has missed. */
 function addZeros(
-  own: StudentPoints | undefined, other: StudentPoints | undefined, strictLabs: readonly number[],
+  own: StudentPoints | undefined, strictLabs: readonly number[],
 ): ReadonlyMap<string, number> {
   if (own === undefined) return new Map();
   const missed = (own.grade.missed ?? []).filter(lab => strictLabs.includes(lab));
-  const ms = Date.parse(own.source.run.at ?? '');
-  const moved = missed.filter(lab => !other?.source.listNewlyDue(other.grade, ms).includes(lab));
-  return new Map([...moved.map(lab => [`lab ${lab}`, 0] as const), ...own.cells]);
+  return new Map([...missed.map(lab => [`lab ${lab}`, 0] as const), ...own.cells]);
 }
 
 interface GradePair {

@@ -17,7 +17,7 @@ import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import type {FailureTexts} from './failure-texts';
 import {describePassedOver} from './lab-account';
-import {deadlineMs} from './missed-labs';
+import {deadlineMs, isInClass} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import type {People, Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
@@ -30,6 +30,7 @@ import {settleWithAccounts} from './settle';
 import type {Settled, Unsettled} from './settle';
 import type {StaffComments} from './staff-comments';
 import type {StaffEntries} from './staff-entries';
+import type {Witnesses} from './witnesses';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
 
@@ -54,6 +55,7 @@ export interface Class {
   readonly isCourse: boolean;
   /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
+  readonly witnesses: Witnesses;
   readonly people: People;
 }
 
@@ -194,6 +196,24 @@ export function findDeadlineMs(row: Row, lab: number, of: Class): number {
   return of.strictLabs.includes(lab) ? deadlineMs(lab, dueFor(row, of), of.run.policy) : Infinity;
 }
 
+/** True if the journal knows from after the row's deadline that nothing was handed in. */
+export function isWitnessed(row: Row, lab: number, of: Class): boolean {
+  const isWithdrawn = of.people.withdrawnLabs(row).includes(lab);
+  const missing = {lab, deadlineMs: findDeadlineMs(row, lab, of), isWithdrawn};
+  return row.people.every(person => of.witnesses.has(person, missing));
+}
+
+/** Sorts the overdue labs that have no submission by whether they are a 0. */
+function findMissed(
+  row: Row, overdue: readonly ClassLab[], of: Class,
+): Required<Pick<Grade, 'missed' | 'unwitnessed'>> {
+  const lacking = overdue.map(({lab}) => lab)
+    .filter(lab => row.maybeAlso.length === 0 && !isHandedIn(row, lab, of));
+  const missed = lacking.filter(lab => isWitnessed(row, lab, of));
+  const isExpected = row.people.some(person => isInClass(person, of.people));
+  return {missed, unwitnessed: isExpected ? lacking.filter(lab => !missed.includes(lab)) : []};
+}
+
 function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
   return row.handIns.some(({assignment}) => assignment.includes(lab)) ||
     waiting.some(entry => entry.lab === lab && entry.people.some(who => row.people.includes(who)));
@@ -204,8 +224,8 @@ function listWithdrawn(row: Row, lab: number, {people}: Class): readonly Version
   return versions.filter(({found}) => found.lab === lab);
 }
 
-type LabStandings =
-  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
+type LabStandings = Pick<Grade,
+  'notGraded' | 'missed' | 'unwitnessed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
 
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
@@ -225,8 +245,7 @@ function settledFor(
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
   const notGraded = missing.map(({lab}) => lab);
   const overdue = missing.filter(({lab}) => findDeadlineMs(row, lab, of) < of.nowMs);
-  const missed = overdue.map(({lab}) => lab)
-    .filter(lab => row.maybeAlso.length === 0 && !isHandedIn(row, lab, of));
+  const {missed, unwitnessed} = findMissed(row, overdue, of);
   const refusals = findRefusals(row.handIns, ofClass.map(({lab}) => lab))
     .filter(({lab}) => !settled.excused?.includes(lab));
   const pending = notGraded
@@ -240,7 +259,7 @@ function settledFor(
   const unearned = settled.labs.length === 0 ? [...overdue, ...undated] : overdue;
   return {
     ...settled, ...notGraded.length === 0 ? {} : {notGraded},
-    ...missed.length === 0 ? {} : {missed},
+    ...missed.length === 0 ? {} : {missed}, ...unwitnessed.length === 0 ? {} : {unwitnessed},
     ...overdue.length === 0 ? {} : {overdue: overdue.map(({lab}) => lab)},
     ...pending.length === 0 ? {} : {pending},
     ...refusals.length === 0 ? {} : {refusals},

@@ -19,7 +19,7 @@ export function labState(grade: Grade, lab: number): LabState {
   if (grade.excused?.includes(lab)) return 'excused';
   if (grade.labs.some(graded => graded.lab === lab)) return 'graded';
   if (grade.refusals?.some(refusal => refusal.lab === lab)) return 'refused';
-  if (grade.pending?.includes(lab)) return 'not graded yet';
+  if (grade.pending?.includes(lab) || grade.unwitnessed?.includes(lab)) return 'not graded yet';
   return isRefusedWhole(grade) ? 'refused' : 'handed in nothing';
 }
 

@@ -91,12 +91,13 @@ export function shareOfCap(
 }
 
 export function remarksOn(grade: Grade): readonly string[] {
-  const {labs, handedInNothing} = grade;
+  const {labs, handedInNothing, unwitnessed} = grade;
   const {unit, left} = freeTime(grade);
   const {missed = [], excused = [], ownDueDates = [], withdrawn = []} = grade;
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
-    ...handedInNothing === true && withdrawn.length === 0 ? ['Nothing was handed in.'] : [],
+    ...handedInNothing === true && withdrawn.length === 0
+      ? [unwitnessed === undefined ? 'Nothing was handed in.' : 'Nothing is graded yet.'] : [],
     ...withdrawn.map(lab => `The staff withdrew a submission for lab ${lab}.`),
     ...refusalSentences(grade),
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),

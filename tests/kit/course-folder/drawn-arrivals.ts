@@ -86,6 +86,7 @@ export class PlatformCourse extends TrialCourse {
   constructor(private readonly platform: Platform, {hasTeam = false} = {}) {
     const terms = {points: 10, due: DUE};
     super({timeZone: 'UTC', labs: {1: terms, 2: terms}});
+    this.checksDownloads = true;
     writeClassList(this);
     if (!hasTeam) return;
     this.write('course/pairs.csv', `id,team\n${CLASS[0].id},otters\n${CLASS[1].id},otters\n`);
@@ -132,6 +133,8 @@ export async function follow(
         .filter(({lab}) => lab === round[0]!.lab);
       for (const grading of route(round, earlier)) await trial.give(grading);
     }
+    // Only some routes have a download of the class, so each one confirms its zeros.
+    await trial.confirmMissing();
     return describeOutcome(trial);
   } finally {
     trial.remove();

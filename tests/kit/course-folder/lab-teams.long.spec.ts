@@ -50,6 +50,8 @@ describe('a lab that a declared team has not handed in', () => {
     clock.setSystemTime(Date.parse('2021-03-01'));
     expect(status()).to.not.include('your edits');
     expect(await edit({})).to.not.include('->');
+    expect(listZeros()).to.deep.equal(['s101', 's103']);
+    await trial.confirmMissing();
     expect(listZeros()).to.have.length(4);
   });
 

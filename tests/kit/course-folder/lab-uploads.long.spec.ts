@@ -164,7 +164,8 @@ describe('a lab\'s files for upload', () => {
     }
 
     it('gives the partner the page under his own number, in every later report', async () => {
-      expect(lastLine(await grade(1, writeWorksheet(1, [{}, NOTHING]), [0]))).to.include('Upload');
+      const printed = await grade(1, writeWorksheet(1, [{}, NOTHING, NOTHING]), [0]);
+      expect(lastLine(printed)).to.include('Upload');
       const zip = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
       expect(zip[`${TO_BEN}/feedback.html`])
         .to.deep.equal(zip[`${nameFolder(1, 0)}/feedback.html`]);

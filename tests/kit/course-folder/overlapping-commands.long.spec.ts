@@ -72,7 +72,8 @@ describe('a command that another one overtakes', () => {
     const request = {labs: '2', download: trial.at('lab'), anyway: true, fileTimes: true};
     const slow = printedBy(() => gradeCourse(course, request, setup => gradeWithFake(setup)));
     expect(await refusalOf(slow)).to.include('changed while this command ran');
-    expect(trial.gradebook()).to.include({s101: '9,,,9', s200: '0,,,0'});
+    expect(trial.gradebook()).to.include({s101: '9,,,9', s200: ',,,'});
+    expect(statusLines(trial.open()).join()).to.include('Kim New (s200)');
     expect(statusLines(trial.open()).join()).not.to.include('older than your edits');
   });
 

@@ -19,6 +19,9 @@ import {runDigestOf} from '../../../harness/instructor/points/policy';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions, GradedClass} from '../../../harness/instructor/grader/grade-class';
 import {digestOfBytes, keyOf} from '../../../harness/instructor/grader/known';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {findMissingWork} from '../../../harness/instructor/commands/missing-work';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import type {GradeRequest} from '../../../harness/instructor/commands/course-grade';
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
@@ -144,6 +147,11 @@ export async function printedBy(command: () => unknown): Promise<string> {
   }
 }
 
+export function confirmMissingIn(course: CourseFolder): Promise<string> {
+  const codes = findMissingWork(currentGrades(course)).map(({code}) => code!);
+  return printedBy(() => codes.length > 0 && confirmItems(course, codes));
+}
+
 function readRows(text: string): readonly Row[] {
   return parse<Row>(text, {columns: true, relax_column_count: true});
 }
@@ -158,6 +166,8 @@ export class TrialCourse {
    */
   reports: readonly string[] = [];
   judge?: Judge;
+  /** If false, even one student's folder witnesses that the others have handed in nothing. */
+  checksDownloads = false;
 
   /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
   constructor(settings: object = {}) {
@@ -216,6 +226,11 @@ export class TrialCourse {
     const request = {kitDigest: fakeKitDigest(this.corrections), ...more};
     return printedBy(() =>
       regradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
+  }
+
+  /** Gives 0 to the overdue students who have no submission. It is one act, or none. */
+  confirmMissing(): Promise<string> {
+    return confirmMissingIn(this.open());
   }
 
   /** Reads canvas.csv. The labs that it omits come from a whole file, which is made in memory. */

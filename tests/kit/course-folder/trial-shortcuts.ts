@@ -3,7 +3,8 @@
  *
  * A usual report is written only if a trial wants it. An act starts neither git for its author's
  * name, nor `flock`, whose lock is for other containers. The lock file is still written. A real
- * grading in this process has no control, which has its own specs.
+ * grading in this process has no control, which has its own specs. Any download counts as the
+ * class's, so that a test need not hand in for all five students.
  */
 import sinon from 'sinon';
 import {kitDigest} from '../../../harness/instructor/grader/kit-digest';
@@ -13,6 +14,7 @@ export const ALL_REPORTS: readonly string[] = [...ALWAYS];
 
 interface Trial {
   readonly reports: readonly string[];
+  readonly checksDownloads?: boolean;
 }
 
 const AUTHOR = 'Trial Author';
@@ -22,6 +24,8 @@ const control = require('../../../harness/instructor/grader/class-control') as
   typeof import('../../../harness/instructor/grader/class-control');
 const outdated = require('../../../harness/instructor/grader/outdated') as
   typeof import('../../../harness/instructor/grader/outdated');
+const classDownload = require('../../../harness/instructor/points/class-download') as
+  typeof import('../../../harness/instructor/points/class-download');
 const trials = new Set<Trial>();
 /** A spec's own `sinon.restore()` does not reach this. */
 const sandbox = sinon.createSandbox();
@@ -30,6 +34,7 @@ export function beginShortcuts(trial: Trial): void {
   if (trials.size === 0) {
     skipUnwantedReports();
     takeFakeKitAsCurrent();
+    takeDownloadsAsWhole();
     sandbox.replace(kernelLock, 'holdKernelLock', () => () => undefined);
     sandbox.replace(control, 'controlClass', () => Promise.resolve());
     process.env['GIT_AUTHOR_NAME'] ??= AUTHOR;
@@ -51,6 +56,12 @@ function takeFakeKitAsCurrent(): void {
     const isFake = today.kitDigest === kitDigest() && grades.run.kitDigest.startsWith('code ');
     return findOutdated(grades, isFake ? {...today, kitDigest: grades.run.kitDigest} : today);
   });
+}
+
+function takeDownloadsAsWhole(): void {
+  const {isOfClass} = classDownload;
+  sandbox.replace(classDownload, 'isOfClass', counts =>
+    ![...trials].some(({checksDownloads}) => checksDownloads) || isOfClass(counts));
 }
 
 function skipUnwantedReports(): void {

@@ -1,5 +1,5 @@
 /**
- * Turns Moodle's grading worksheet into the journal's record of its dates.
+ * Turns Moodle's grading worksheet into the journal's record of its dates and states.
  *
  * Moodle fills the column "Due date" for everybody. So a date there is a student's own only if it
  * is later than the commonest one, or than all that tie for it.
@@ -11,7 +11,6 @@ import {definedFields} from '../../../host/json';
 import {groupedBy} from '../../../system/grouped-by';
 import {newActAfter} from '../../journal/acts';
 import type {ActLine, StudentReference} from '../../journal/acts';
-import {isNewWorksheet} from '../../journal/worksheets';
 import type {WorksheetEntry, WorksheetRecord} from '../../journal/worksheets';
 import {certainKeysOf} from '../../people/identity-keys';
 import {ListMistake} from '../../people/lists/list-mistake';
@@ -56,7 +55,7 @@ export function recordWorksheet(
   const hasGroups = rows.some(({group}) => group !== '');
   const entries = references.flatMap((who, row): WorksheetEntry[] => {
     if (who === undefined) return [];
-    const {isLate, isDraft, isUnread} = statuses[row]!;
+    const {state, isLate, isDraft, isUnread} = statuses[row]!;
     const [extension, dueDate] = [extensions[row], dueDates[row]];
     const isOwnDate = Date.parse(dueDate ?? '') > usualMs;
     const dueAt = sortDates([extension, isOwnDate ? dueDate : '']).at(-1);
@@ -64,17 +63,17 @@ export function recordWorksheet(
     return [{
       who,
       ...definedFields({participant, dueAt, submittedAt: times[row] || undefined, isLate}),
-      ...isDraft && {isDraft},
+      ...state !== '' && {state}, ...isDraft && {isDraft},
       ...(isUnread || extension === undefined || dueDate === undefined) && {isUnread: true},
     }];
   });
   return {labs, commonestDates, entries, ...hidesNames(table) && {hidesNames: true}};
 }
 
-/** Makes the act for a worksheet without a download. There is none if the journal has its dates. */
+/** Makes the act for a worksheet without a download. */
 export function makeWorksheetAct(
   given: MoodleWorksheet, labs: readonly number[], grades: ClassGrades, policy: Policy,
-): ActLine | undefined {
+): ActLine {
   const {people, acts} = grades;
   const handIns = [...people.owners.keys()]
     .filter(({assignment}) => assignment.some(lab => labs.includes(lab)));
@@ -86,7 +85,6 @@ export function makeWorksheetAct(
   }));
   const isKnown = (student: Student): boolean => people.find({student, submission: ''}).length > 0;
   const worksheet = recordWorksheet(given, {labs, policy, submissions, isKnown});
-  if (!isNewWorksheet(worksheet, acts)) return undefined;
   return newActAfter(acts, {type: 'worksheet', worksheet});
 }
 

@@ -7,6 +7,8 @@
  * Read next: moodle-record.ts.
  */
 export interface MoodleStatus {
+  /** The first part, such as 'Submitted for grading'. */
+  readonly state: string;
   /** The end of an extension, as Moodle wrote it. It is empty if there is none. */
   readonly extension: string;
   /** Absent if nothing was handed in, or if the words are unknown. */
@@ -31,7 +33,7 @@ export function readStatus(cell: string): MoodleStatus {
   const hasOtherDate = parts.some(part => DATE.test(part) && !EXTENSION.test(part));
   const isUnread = hasOtherDate || !(hasWork || NOTHING_SUBMITTED.test(state));
   const [extension = ''] = parts.flatMap(part => EXTENSION.exec(part)?.[1] ?? []);
-  const status = {extension, isDraft, isUnread};
+  const status = {state, extension, isDraft, isUnread};
   if (isUnread || !hasWork) return status;
   return {...status, isLate: parts.some(part => LATE.test(part))};
 }

@@ -165,12 +165,14 @@ function describeMissingLines(grade: Grade): readonly string[] {
 function describeMissingLabs(grade: Grade): readonly string[] {
   const {notGraded = [], missed = [], pending = [], withdrawn = [], excused = []} = grade;
   const refused = (grade.refusals ?? []).map(({lab}) => lab);
-  const explained = [...missed, ...pending, ...withdrawn, ...refused];
+  const {unwitnessed = []} = grade;
+  const explained = [...missed, ...unwitnessed, ...pending, ...withdrawn, ...refused];
   const otherReason = grade.handedInNothing === true ? 'Handed in nothing' : 'No graded submission';
   const labsByReason = new Map([
     ['Excused', excused],
     ['A submission was withdrawn', withdrawn],
     ['Not handed in', missed.filter(lab => !withdrawn.includes(lab))],
+    ['No submission, and no 0 yet', unwitnessed],
     ['Not graded yet', pending],
     [otherReason, notGraded.filter(lab => !explained.includes(lab))],
   ]);

@@ -90,7 +90,8 @@ function notesOnTerm(grade: Grade): readonly string[] {
   const notes: string[] = [];
   const lateLoss = grade.late.reduce((sum, {points}) => sum + points, 0);
   const {unit, used, left} = freeTime(grade);
-  if (grade.handedInNothing === true) notes.push('nothing was handed in');
+  if (grade.unwitnessed !== undefined) notes.push('no submission, and no 0 yet');
+  else if (grade.handedInNothing === true) notes.push('nothing was handed in');
   for (const {lab, safetyBroken} of grade.labs) {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }

@@ -1,0 +1,68 @@
+/**
+ * Adds to a course's grading whom its download lacks, if it is a download of the class.
+ *
+ * Promises: it looks at the whole download, so --only and --shard store the same. A lab that has a
+ * worksheet from Moodle gets no such witness, because Moodle leaves students out of its downloads.
+ * Read next: points/witnesses.ts; points/class-download.ts.
+ */
+import type {ClassOptions} from '../grader/grade-class';
+import type {Absence, ActLine} from '../journal/acts';
+import type {RunLine} from '../journal/journal';
+import {runLineOf} from '../journal/run-line';
+import {listWorksheets} from '../journal/worksheets';
+import {referToPerson} from '../people/find-student';
+import {splitRow} from '../people/people';
+import type {Person} from '../people/register';
+import {isOfClass} from '../points/class-download';
+import type {ClassGrades} from '../points/class-grades';
+import {isInClass} from '../points/missed-labs';
+import {joinSettings} from '../points/settle';
+import type {Setup} from './grade-setup';
+import {bringsWitness} from './missing-work';
+
+/** @param grades are those before the grading, with today's class list and policy. */
+export function withWitness({submissions, run, files}: Setup, grades: ClassGrades): ClassOptions {
+  if (run.act?.type !== 'grade') return run;
+  const line = runLineOf(submissions, {...run, kitDigest: ''});
+  const download = {line, atMs: Date.parse(run.act.at)};
+  const absences = run.act.labs
+    .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0)
+    .flatMap(lab => findAbsence(lab, download, grades) ?? []);
+  const act: ActLine = {...run.act, ...absences.length > 0 && {absences}};
+  return {...run, act, bringsWitness: bringsWitness(act, grades)};
+}
+
+interface Download {
+  readonly line: RunLine;
+  readonly atMs: number;
+}
+
+function findAbsence(lab: number, download: Download, grades: ClassGrades): Absence | undefined {
+  const {people} = grades;
+  const {line} = download;
+  const present = new Set<Person>();
+  let senderCount = 0;
+  for (const member of line.members.filter(({handedInNothing}) => handedInNothing !== true)) {
+    const owners =
+      people.ownersBehind(member, line, [lab]).filter(owner => isInClass(owner, people));
+    if (owners.some(owner => !present.has(owner))) senderCount++;
+    for (const owner of owners) present.add(owner);
+  }
+  const due = listDue(lab, download, grades);
+  const lacking = due.filter(person => !present.has(person));
+  const counts = {senderCount, dueCount: due.length, lackingCount: lacking.length};
+  if (due.length === 0 || !isOfClass(counts)) return undefined;
+  return {lab, who: lacking.map(person => referToPerson(person, people, lab))};
+}
+
+/** The roster that comes with the download may excuse students too. */
+function listDue(lab: number, {line, atMs}: Download, grades: ClassGrades): readonly Person[] {
+  const {people, reach} = grades;
+  const excused = new Set(line.members.filter(member => member.excused?.includes(lab))
+    .flatMap(member => people.behind(member, line)));
+  return people.rows.flatMap(splitRow)
+    .filter(row => !joinSettings(reach.settingsFor(row)).excused?.includes(lab))
+    .filter(row => grades.findDeadlineMs(row, lab) < atMs)
+    .flatMap(row => row.people)
+    .filter(person => isInClass(person, people) && !excused.has(person));
+}

@@ -1,0 +1,121 @@
+/**
+ * Lists the students who are overdue and have no 0 yet, and the labs that nobody has graded.
+ *
+ * Promises: each lab has one item about its students, and confirming it gives them 0. Confirming an
+ * ungraded lab gives nobody a 0.
+ * Read next: points/witnesses.ts; course-matters.ts.
+ */
+import {allLabs} from '../../scenario/labs';
+import {groupedBy} from '../../system/grouped-by';
+import type {CourseFolder} from '../course-folder/course';
+import {listReleases} from '../handout/releases';
+import type {ActLine} from '../journal/acts';
+import {listWorksheets, saysNoSubmission, saysReopened} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
+import {nameList} from '../people/name-list';
+import type {Row} from '../people/people';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
+import {HOW_TO_CONFIRM} from '../points/confirmations';
+import {lastMomentMs} from '../points/due-day';
+import {findMoodleEntries} from '../points/moodle-dates';
+import {studentLabel} from '../points/point-changes';
+import {dueDatesIn, worthOf} from '../points/policy';
+import {MISSING_WORK, Witnesses} from '../points/witnesses';
+import {oneLine} from '../reports/formats/plain-text';
+import type {Matter} from '../reports/formats/report-maker';
+import {IN_TEXT, offerConfirmation, summarizeItems} from '../reports/matters';
+
+const WORDS =
+  ['student has no submission and no 0', 'students have no submission and no 0'] as const;
+
+interface Overdue {
+  readonly person: Person;
+  readonly row: Row;
+  readonly deadlineMs: number;
+  readonly isWithdrawn: boolean;
+}
+
+export function findMissingWork(grades: ClassGrades): readonly Matter[] {
+  return grades.labs.flatMap(({lab}) => {
+    const students = listUnwitnessed(lab, grades);
+    if (students.length === 0) return [];
+    const items = students.map(student =>
+      ({shown: labelOf(student), submission: student.row.name, labs: [lab]}));
+    const text = `No submission for lab ${lab}, and no 0 yet. ${explain(students, lab, grades)}. ` +
+      `If they have handed in nothing, give them 0 with: ${HOW_TO_CONFIRM}`;
+    // A new deadline makes a new item, because the earlier confirmation came before it.
+    const facts = [...new Set(students.map(({deadlineMs}) => deadlineMs))].sort();
+    const doubt = {kind: MISSING_WORK, lab, people: students.map(({person}) => person), facts};
+    const matter = {text, remedy: IN_TEXT, isRepeated: true, ...summarizeItems(items, WORDS)};
+    return offerConfirmation(matter, doubt, grades);
+  });
+}
+
+/** True if this act would give a 0. It must then be recorded, even if it repeats an earlier one. */
+export function bringsWitness(act: ActLine, grades: ClassGrades): boolean {
+  const witnesses = new Witnesses([...grades.acts, act], grades.people);
+  return grades.labs.some(({lab}) => listUnwitnessed(lab, grades)
+    .some(({person, ...missing}) => witnesses.has(person, {...missing, lab})));
+}
+
+function listUnwitnessed(lab: number, grades: ClassGrades): readonly Overdue[] {
+  return grades.grades.filter(({unwitnessed}) => unwitnessed?.includes(lab)).flatMap(grade => {
+    const row = grades.rowOf(grade)!;
+    const deadlineMs = grades.findDeadlineMs(row, lab);
+    const isWithdrawn = grade.withdrawn?.includes(lab) === true;
+    return row.people.map(person => ({person, row, deadlineMs, isWithdrawn}));
+  });
+}
+
+function labelOf({person, row}: Overdue): string {
+  return studentLabel(person, row.names);
+}
+
+function explain(students: readonly Overdue[], lab: number, grades: ClassGrades): string {
+  const {acts, people} = grades;
+  if (listWorksheets(acts, lab).length === 0) {
+    return 'No download of the whole class has come since the deadline of: ' +
+      `${nameList(students.map(labelOf))}. Grade a fresh one`;
+  }
+  const entries = findMoodleEntries(acts, people, lab);
+  const byReason = groupedBy(students, ({person}) => {
+    const partners = people.teams.teamOf(person, lab)?.members ?? [];
+    const other = [person, ...partners].flatMap(member => entries.get(member) ?? [])
+      .find(entry => !saysNoSubmission(entry));
+    return describeRow(other ?? entries.get(person));
+  });
+  return [
+    ...[...byReason].map(([reason, own]) => `${reason}: ${nameList(own.map(labelOf))}`),
+    'Grade their work, or give a fresh worksheet of all participants with --moodle',
+  ].join('. ');
+}
+
+function describeRow(entry: WorksheetEntry | undefined): string {
+  if (entry === undefined) return 'Moodle\'s worksheet has no row with the e-mail or id of';
+  if (entry.state === undefined) return 'Moodle\'s worksheet has no status for';
+  const quote = `"${oneLine(entry.state)}"`;
+  if (saysNoSubmission(entry)) return `Moodle said ${quote} only before the deadline of`;
+  if (!saysReopened(entry)) return `Moodle says ${quote} for`;
+  return `Moodle says ${quote}, and its downloads lack the attempt before the reopened one, for`;
+}
+
+/** @throws WrongUse if the releases cannot be read. */
+export function findUngradedLabs(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  const {policy, studentKitFolder} = course;
+  const isOverdue = (lab: number): boolean => {
+    const dates = dueDatesIn(policy, lab);
+    return dates.length > 0 && dates.every(date => lastMomentMs(date, policy) < Date.now());
+  };
+  const ungraded = allLabs().filter(lab => worthOf(policy, lab) > 0 && isOverdue(lab.number) &&
+    grades.labs.every(graded => graded.lab !== lab.number));
+  if (ungraded.length === 0) return [];
+  const released = listReleases(studentKitFolder).at(-1)?.labs ?? [];
+  return ungraded.filter(({number}) => released.includes(number)).flatMap(({number: lab}) => {
+    const text = `Lab ${lab} is released and overdue, but was never graded, so no total has it. ` +
+      `Run: course grade ${lab} DOWNLOAD. To leave it out, run: ${HOW_TO_CONFIRM}`;
+    const headline = `1 lab was never graded: lab ${lab}`;
+    return offerConfirmation({text, remedy: IN_TEXT, headline, labs: [lab]},
+      {kind: 'ungraded lab', lab, facts: []}, grades);
+  });
+}

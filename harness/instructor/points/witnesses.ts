@@ -1,0 +1,91 @@
+/**
+ * Finds the journal's witnesses that a student has handed in nothing for a lab.
+ *
+ * A witness is a download of the class that lacked her, a row of Moodle's worksheet that says
+ * "No submission", or a confirmation. It gives a 0 only if it came after her own deadline.
+ * Promises: pure. Only an undo takes a witness back.
+ * Read next: row-grade.ts, which asks; commands/download-witness.ts; commands/missing-work.ts.
+ */
+import type {ActLine} from '../journal/acts';
+import {listWorksheetActs, saysNoSubmission, worksheetIn} from '../journal/worksheets';
+import type {People} from '../people/people';
+import type {Person} from '../people/register';
+import {listConfirmed} from './confirmations';
+import {findMoodleEntries} from './moodle-dates';
+
+/** The kind of the item whose confirmation gives zeros. */
+export const MISSING_WORK = 'missing work';
+
+/** A grading before this schema gave a 0 to everybody who was overdue, then or later. */
+const WITNESS_SCHEMA = 12;
+
+interface Witness {
+  readonly atMs: number;
+  /** These students had handed in nothing. */
+  readonly absent: Pick<ReadonlySet<Person>, 'has'>;
+  /** The kit has seen all that these had handed in, so a withdrawal leaves them with nothing. */
+  readonly seen?: Pick<ReadonlySet<Person>, 'has'>;
+}
+
+interface MissingWork {
+  readonly lab: number;
+  readonly deadlineMs: number;
+  readonly isWithdrawn: boolean;
+}
+
+const EVERYBODY = {has: (): boolean => true};
+
+export class Witnesses {
+  private readonly witnessesByLab = new Map<number, readonly Witness[]>();
+
+  constructor(private readonly acts: readonly ActLine[], private readonly people: People) {}
+
+  has(person: Person, {lab, deadlineMs, isWithdrawn}: MissingWork): boolean {
+    return this.list(lab).some(({atMs, absent, seen}) =>
+      atMs > deadlineMs && (absent.has(person) || isWithdrawn && seen?.has(person) === true));
+  }
+
+  private list(lab: number): readonly Witness[] {
+    const witnesses = this.witnessesByLab.get(lab) ??
+      [...this.listDownloads(lab), ...this.listWorksheets(lab), ...this.listConfirmations(lab)];
+    this.witnessesByLab.set(lab, witnesses);
+    return witnesses;
+  }
+
+  private listDownloads(lab: number): readonly Witness[] {
+    return this.acts.flatMap((act): readonly Witness[] => {
+      if (act.type !== 'grade' || !act.labs.includes(lab) || act.schema < 5) return [];
+      if (act.schema < WITNESS_SCHEMA) return [{atMs: Infinity, absent: EVERYBODY}];
+      return (act.absences ?? []).filter(absence => absence.lab === lab).map(({who}) => ({
+        atMs: Date.parse(act.at), seen: EVERYBODY,
+        absent: new Set(who.flatMap(reference => this.people.find(reference))),
+      }));
+    });
+  }
+
+  /** A worksheet counts if it was the lab's own when it came. */
+  private listWorksheets(lab: number): readonly Witness[] {
+    const acts = this.acts.filter(act => act.type === 'grade' || act.type === 'worksheet');
+    return acts
+      .filter(act => worksheetIn(act) !== undefined &&
+        listWorksheetActs(acts.filter(({at}) => at <= act.at), lab).includes(act))
+      .map(act => readWorksheetWitness(act, this.people, lab));
+  }
+
+  private listConfirmations(lab: number): readonly Witness[] {
+    return listConfirmed(MISSING_WORK, this.acts, this.people)
+      .filter(item => item.lab === lab)
+      .map(({act, people}) => ({atMs: Date.parse(act.at), absent: new Set(people)}));
+  }
+}
+
+/** Moodle may not know a declared team, so a partner's row in another state speaks for her too. */
+function readWorksheetWitness(act: ActLine, people: People, lab: number): Witness {
+  const entries = findMoodleEntries([act], people, lab);
+  const isAbsent = (person: Person): boolean =>
+    [person, ...people.teams.teamOf(person, lab)?.members ?? []]
+      .flatMap(member => entries.get(member) ?? []).every(saysNoSubmission);
+  return {
+    atMs: Date.parse(act.at), seen: entries, absent: new Set([...entries.keys()].filter(isAbsent)),
+  };
+}

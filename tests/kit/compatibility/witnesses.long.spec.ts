@@ -1,0 +1,24 @@
+/** A journal stores the witnesses of missing work: a download, a worksheet and a confirmation. */
+import {expect} from 'chai';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {TrialCourse} from '../course-folder/trial-course';
+import {unpack} from './archive';
+import {fixture} from './fixtures';
+
+describe('the journal of a course with missing work', () => {
+  it('keeps each 0, and gives none for a reopened attempt', async () => {
+    const trial = new TrialCourse();
+    try {
+      await unpack(fixture('witnesses-1', 'course.tar.br'), trial.folder);
+      const {grades} = currentGrades(trial.open());
+      expect(grades.map(({student, missed = [], unwitnessed = []}) =>
+        ({id: student?.id, missed, unwitnessed}))).to.deep.equal([
+        {id: 's1', missed: [], unwitnessed: []},
+        {id: 's2', missed: [2, 3], unwitnessed: []},
+        {id: 's3', missed: [1, 3], unwitnessed: [2]},
+      ]);
+    } finally {
+      trial.remove();
+    }
+  });
+});
