@@ -38,8 +38,12 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
     accepted: ['box.console.log(1)'],
   },
   'no-restricted-syntax': {
-    refused: ['function f() { fs.fsyncSync(fs.openSync(a, \'r\')); }'],
-    accepted: ['function f() { fs.fsyncSync(fs.openSync(a, \'w\')); }'],
+    refused: [
+      'function f() { fs.fsyncSync(fs.openSync(a, \'r\')); }',
+      'fs.readdirSync(a, {withFileTypes: true})', 'const a = {\'withFileTypes\': true}',
+      'fs.promises.opendir(a)', 'fs.globSync(a)', 'import {opendirSync} from \'node:fs\'',
+    ],
+    accepted: ['function f() { fs.fsyncSync(fs.openSync(a, \'w\')); }', 'fs.readdirSync(a)'],
   },
   'flotilla/max-function-lines': {
     refused: [`function f() {\n${calls(49)}}`, `it('a', () => {\n${calls(49)}})`],

@@ -14,6 +14,7 @@ import type {FolderName, Surroundings} from './table';
 const NOBODY = 65534;
 const IS_WINDOWS = process.platform === 'win32';
 const FINDER_FILES = ['.DS_Store', '._log.ts'];
+const ONE_DRIVE = 'tests/kit/surroundings/one-drive.js';
 const UNSHARE_WORDS = [
   '--pid', '--net', '--fork', '--kill-child', '--mount-proc',
   'sh', '-c', 'mount -t tmpfs -o mode=755 none /run && exec "$@"', 'sh',
@@ -86,9 +87,10 @@ export class Machine {
 
   /** Runs `flotilla` of the kit or of a students' copy, and returns all that it printed. */
   run(copy: string, words: readonly string[], {exitCode = 0} = {}): string {
-    const {umask, variables, isFirstProcess = false} = this.surroundings;
+    const {umask, variables, isFirstProcess = false, isInOneDrive = false} = this.surroundings;
     this.prepareFolders();
     const command = [this.tools.node, path.join(copy, 'harness/cli/flotilla.js'), ...words];
+    if (isInOneDrive) command.splice(1, 0, '--require', path.join(this.folders.kit, ONE_DRIVE));
     if (isFirstProcess) command.unshift('unshare', ...UNSHARE_WORDS);
     const [program = '', ...rest] = umask === undefined || IS_WINDOWS ? command
       : ['sh', '-c', `umask ${umask} && exec "$@"`, 'sh', ...command];

@@ -17,6 +17,8 @@ export interface Surroundings {
   readonly usesDeno?: boolean;
   /** Every folder has the files that Finder leaves. */
   readonly hasFinderFiles?: boolean;
+  /** Listings call every file and folder a link, as those of Windows can in OneDrive. */
+  readonly isInOneDrive?: boolean;
   readonly umask?: string;
   readonly variables?: NodeJS.ProcessEnv;
 }
@@ -38,6 +40,7 @@ export const SURROUNDINGS = {
   'Deno on tier 4': {tier: 4, usesDeno: true},
   'the first process of a container': {isFirstProcess: true, tier: 1},
   '.DS_Store files': {hasFinderFiles: true},
+  'OneDrive\'s listings': {isInOneDrive: true},
   'a strict umask': {umask: '077'},
   // Turkish has its own upper and lower case of i, and a decimal comma.
   'another locale': {variables: {LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8'}},
@@ -51,6 +54,7 @@ export const MACHINES: Readonly<Record<string, readonly SurroundingsName[]>> = {
   'a Mac': [
     'a temporary folder behind a link', 'the course behind a link', 'a plain user',
     'accents as macOS stores them', 'Deno on tier 4', '.DS_Store files', 'another time zone',
+    'OneDrive\'s listings',
   ],
   'a department\'s server': [
     'a home folder behind a link', 'the kit behind a link', 'spaces and accents in folders',

@@ -11,7 +11,9 @@ import type {Zippable} from 'fflate';
 import {isUtf8} from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
+import {findLab} from '../../../../scenario/labs';
 import {readFolder} from '../../../../system/folder-entries';
+import {WrongUse} from '../../../../system/wrong-use';
 import {allCourseTests} from '../../../handout/course-test-files';
 import {kitLockText, LOCK_FILE} from '../../../handout/kit-lock';
 import {root} from '../../../../host/register.js';
@@ -29,6 +31,7 @@ const UNIX = 3;
 const RUNNABLE = 0o100755;
 const PLAIN = 0o100644;
 
+/** @throws WrongUse if the zip would lack a part of the kit. */
 export function autograderZip(settings: AutograderSettings): Buffer {
   const entries: Zippable = {};
   const add = (name: string, bytes: Uint8Array, mode: number): void => {
@@ -38,10 +41,17 @@ export function autograderZip(settings: AutograderSettings): Buffer {
   for (const file of [...FILES, ...FOLDERS.flatMap(filesBelow)]) {
     add(file, bytesOf(path.join(root, file)), PLAIN);
   }
+  const lacking = neededFiles(settings).find(file => !(file in entries));
+  if (lacking !== undefined) throw new WrongUse(`the kit lacks ${lacking}, so no zip is written`);
   for (const [file, content] of allCourseTests()) add(file, content, PLAIN);
   add(LOCK_FILE, Buffer.from(kitLockText()), PLAIN);
   add('autograder.json', Buffer.from(`${JSON.stringify(settings, null, 2)}\n`), PLAIN);
   return Buffer.from(zipSync(entries, {level: 9}));
+}
+
+function neededFiles({labs}: AutograderSettings): readonly string[] {
+  const ofLabs = labs.flatMap(lab => findLab(String(lab)).files);
+  return ['harness/cli/flotilla.js', ...ofLabs.map(({file}) => `reference/${file}`)];
 }
 
 /** From the kit's own folder, with '/'. */
@@ -51,6 +61,9 @@ function filesBelow(folder: string): readonly string[] {
     .filter(({name}) => !LEFT_OUT.test(name))
     .flatMap(({entry, name}) => {
       if (entry.isDirectory()) return filesBelow(name);
+      if (entry.isSymbolicLink()) {
+        throw new WrongUse(`${name} is a link, so no zip is written: put a copy in its place`);
+      }
       return entry.isFile() ? [name] : [];
     }).sort();
 }

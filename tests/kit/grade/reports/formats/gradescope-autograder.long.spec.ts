@@ -59,6 +59,24 @@ function zipWithCourseTests(folder: string): Buffer {
   }
 }
 
+describe('the zip of a kit that is not whole', () => {
+  const makeZip = (): Buffer => autograderZip({labs: [1], seconds: 600, policy: POLICY});
+  const stubs = sinon.createSandbox();
+  afterEach(() => stubs.restore());
+
+  it('is refused if a listing hides the kit', () => {
+    stubs.stub(fs.Dirent.prototype, 'isDirectory').returns(false);
+    expect(makeZip).to.throw('the kit lacks harness/cli/flotilla.js, so no zip is written');
+  });
+
+  it('is refused if a link would be left out', () => {
+    stubs.stub(fs.Dirent.prototype, 'isSymbolicLink').returns(true);
+    stubs.stub(fs, 'lstatSync').returns(
+      {isFile: () => false, isDirectory: () => false, isSymbolicLink: () => true} as fs.Stats);
+    expect(makeZip).to.throw(/^harness\/\S+ is a link, so no zip is written/);
+  });
+});
+
 describe('the Gradescope autograder', () => {
   let top = '';
   let zip: Buffer;
