@@ -12,6 +12,7 @@ import fs from 'node:fs';
 import type {Grade} from '../points/grade';
 import type {OneReport} from '../reports/formats/formats';
 import {oneLine, withoutCommands} from '../reports/formats/plain-text';
+import {listMissingFileSentences} from '../reports/missing-file-words';
 import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
 import {NeedsOtherNode} from '../grader/engine/gap-watch';
@@ -129,6 +130,7 @@ function tell(grade: Grade): void {
   if (held === undefined) print(`${submission}: ${total} of ${pointsMost} points` +
     (refused === undefined ? '' : ` (refused: ${refused})`));
   for (const line of unfinishedLines(grade)) print(line);
+  for (const line of listMissingFileSentences(grade.labs)) print(line);
   for (const remark of grade.unclearFiles ?? []) print(`Needs a look: ${remark}`);
   for (const line of pastedCodeLines([grade])) print(line);
   for (const error of slips) print(`Error of the grader: ${error}`);

@@ -2,8 +2,9 @@
  * Lists the written labs that fail most of their tests, because one small slip can cause that.
  *
  * Only a person can tell a slip from missing work, so no points are added.
- * Promises: one matter per lab, and none stands in the way of an upload. A confirmation holds for
- * the files that it was given for, whoever joins or leaves the list.
+ * Promises: one matter per lab, and one more for the uploads that lack a file. None stands in the
+ * way of an upload of grades. A confirmation holds for the files that it was given for, whoever
+ * joins or leaves the list.
  * Read next: result-matters.ts; course-confirm.ts; points/marked-by-hand.ts.
  */
 import {roundPoints} from '../../scenario/points';
@@ -13,29 +14,47 @@ import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import {sumOf} from '../points/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import {findMarkedLabs} from '../points/marked-by-hand';
+import {needsMissingFile} from '../points/missing-files';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, findTeam, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
+import {describeMissingFiles} from '../reports/missing-file-words';
 import {notLoaded} from '../reports/not-loaded';
 
 const KIND = 'low score';
 const ADVICE = 'One small slip can cost that much, so read the code';
-const REMEDY_IN_COURSE = `${ADVICE} with course open, and use the rubric to give points back. ` +
+const ASK_FOR_FILE = 'The student may still have the file. If it should count, add it to the ' +
+  'submission, and grade that with --at and a time just after the original\'s';
+const HOW_TO_ACCEPT =
   `A mark takes a student off this list. To accept all these scores, run ${HOW_TO_CONFIRM}`;
-const REMEDY_ELSEWHERE = `${ADVICE}. In a course, you can use the rubric to give points back`;
+const WITH_SLIP = {
+  fact: 'compile and meet no todo, but',
+  kind: 'without a todo',
+  inCourse: `${ADVICE} with course open, and use the rubric to give points back`,
+  elsewhere: `${ADVICE}. In a course, you can use the rubric to give points back`,
+};
+const WITHOUT_FILE = {
+  fact: 'lack a file, and',
+  kind: 'with a missing file',
+  inCourse: ASK_FOR_FILE,
+  elsewhere: 'The student may still have the file. If it should count, add it and grade again',
+};
 
 interface LowScore extends MatterItem {
   readonly lab: number;
   readonly isMarked: boolean;
+  readonly lacksFile: boolean;
 }
 
 export function findLowScores(grades: ClassGrades): readonly Matter[] {
   const scores = grades.grades.flatMap(grade =>
     grade.labs.flatMap(lab => findUnconfirmed(grade, lab, grades)));
   const byLab = groupedBy(scores.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
-  return asHarmless([...byLab].flatMap(([lab, ofLab]) => listScoresOfLab(lab, ofLab, grades)));
+  return asHarmless([...byLab].flatMap(([lab, ofLab]) =>
+    [...groupedBy(ofLab, ({lacksFile}) => lacksFile).values()]
+      .flatMap(alike => listScoresOfLab(lab, alike, grades))));
 }
 
 function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): readonly LowScore[] {
@@ -43,13 +62,16 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
   const {lab, checksum = submission} = graded;
   const parts = describeLowParts(graded);
   if (parts.length === 0) return [];
-  const item = {submission, labs: [lab], shown: `${submission} (${parts.join(', ')})`};
+  const missing = describeMissingFiles(graded);
+  const lacksFile = missing.length > 0 || graded.scenarios.some(needsMissingFile);
+  const facts = [...parts, ...missing].join(', ');
+  const item = {submission, labs: [lab], shown: `${submission} (${facts})`};
   const isMarked = findMarkedLabs(grades, grade).includes(lab);
   // The doubt names no people, so that a new id or a new partner does not bring it back.
   const doubt = {kind: KIND, people: [], concerns: findTeam(item, grades), facts: [checksum]};
   return unlessConfirmed(item, doubt, grades)
     .filter(({code}) => code === undefined || !wasEverConfirmed(code, grade, grades))
-    .map(coded => ({...coded, lab, isMarked}));
+    .map(coded => ({...coded, lab, isMarked, lacksFile}));
 }
 
 /** Before schema 12 a confirmation was a comment, so a marker may have typed over it since. */
@@ -83,13 +105,13 @@ function listScoresOfLab(
   lab: number, scores: readonly LowScore[], grades: ClassGrades,
 ): readonly Matter[] {
   const listed = scores.filter(({isMarked}) => !isMarked).map(({code: _code, ...item}) => item);
-  const what = `In lab ${lab}, these compile and meet no todo, but earn less than half of the ` +
-    'tests\' points';
+  const {fact, kind, inCourse, elsewhere} = scores[0]!.lacksFile ? WITHOUT_FILE : WITH_SLIP;
+  const what = `In lab ${lab}, these ${fact} earn less than half of the tests' points`;
   const words: CountedWords = [
-    `submission without a todo earns less than half in lab ${lab}`,
-    `submissions without a todo earn less than half in lab ${lab}`,
+    `submission ${kind} earns less than half in lab ${lab}`,
+    `submissions ${kind} earn less than half in lab ${lab}`,
   ];
-  const remedy = canConfirm(grades) ? REMEDY_IN_COURSE : REMEDY_ELSEWHERE;
+  const remedy = canConfirm(grades) ? `${inCourse}. ${HOW_TO_ACCEPT}` : elsewhere;
   const {codedItems = []} = summarizeItems(scores, words);
   const doubt = {kind: KIND, lab, facts: [codedItems.map(({code}) => code).sort()]};
   return listingMatter(what, listed, words, remedy)

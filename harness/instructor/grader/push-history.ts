@@ -84,12 +84,12 @@ export function findCounting(punctual: readonly Push[]): Push | undefined {
 
 /** Returns undefined if the grader has no result for this lab. */
 export function pushedHandIn(
-  push: Push, {labs, typeErrors}: SubmissionFound, lab: number,
+  push: Push, {labs, typeErrors, files}: SubmissionFound, lab: number,
 ): LabHandIn | undefined {
   const found = labs.find(graded => graded.lab === lab);
   const dated = {files: push.labFiles[lab]!.digest, writtenAt: undefined};
   return found && {
-    found, submittedAt: pushTime(push, lab), dated, typeErrors,
+    found, grading: {files}, submittedAt: pushTime(push, lab), dated, typeErrors,
     ...push.isOfOtherLabs && {isOfOtherLabs: true},
   };
 }

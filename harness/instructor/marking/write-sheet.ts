@@ -18,6 +18,7 @@ import {gradeForStaff, listClassRows} from '../reports/anonymous-view';
 import {plainKey} from '../reports/formats/name-keys';
 import {oneLine} from '../reports/formats/plain-text';
 import {labState} from '../reports/lab-states';
+import {describeMissingFiles} from '../reports/missing-file-words';
 import {findMistakes} from '../reports/mistakes';
 import {KIND_WORDS, quoteSide, quoteValue} from './marking-words';
 import {findOutdatedMark, OUTDATED_WORDS} from './outdated-marks';
@@ -158,6 +159,7 @@ function describeFirstProblem(
 ): Cell {
   const graded = grade.labs.find(own => own.lab === lab);
   if (graded === undefined) return labState(grade, lab);
+  if (graded.missingFiles !== undefined) return describeMissingFiles(graded)[0];
   const [worst] = findMistakes(graded);
   if (worst !== undefined) return titleById.get(worst.id);
   const isUnwritten = graded.scenarios.some(({verdict}) => verdict === 'not written');

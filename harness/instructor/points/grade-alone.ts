@@ -59,7 +59,8 @@ export function gradeAlone(
         ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
       const {digest: files = found.digest, writtenAt} = labFiles[lab.lab] ?? {};
       const dated = {files, writtenAt};
-      return handInsOf?.(lab) ?? [{found: lab, ...time, dated, typeErrors: found.typeErrors}];
+      return handInsOf?.(lab) ??
+        [{found: lab, grading: {files: found.files}, ...time, dated, typeErrors: found.typeErrors}];
     }),
   }, policy);
   return {

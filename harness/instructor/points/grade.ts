@@ -78,7 +78,7 @@ export interface ScenarioGrade {
   readonly visibility: Visibility;
 }
 
-export interface LabGrade {
+export interface LabGrade extends Pick<BrokenLab, 'missingFiles'> {
   readonly lab: number;
   readonly name: string;
   readonly title: string;

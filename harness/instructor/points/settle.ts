@@ -31,6 +31,7 @@ import type {ChargedChoice} from './type-penalty';
 /** One hand-in of a lab, with its test results. */
 export interface LabHandIn extends Omit<HandedIn, 'grade'> {
   readonly found: LabFound;
+  readonly grading?: Pick<Grade, 'files'>;
 }
 
 export interface Unsettled extends DueFor {
@@ -91,8 +92,10 @@ function withTimes(
   handIns: readonly LabHandIn[], unsettled: Unsettled,
   dates: {readonly policy: Policy; readonly own: readonly OwnDueDate[]},
 ): readonly HandedIn[] {
-  const timed = handIns.map(({found, ...when}) =>
-    ({...withMoment(when, found.lab, dates), grade: sharedLabGrade(found, dates.policy)}));
+  const timed = handIns.map(({found, ...when}) => ({
+    ...withMoment(when, found.lab, dates),
+    grade: sharedLabGrade(found, dates.policy, when.grading?.files),
+  }));
   return inOrderOfTime(timed, unsettled);
 }
 

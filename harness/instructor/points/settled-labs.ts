@@ -1,13 +1,14 @@
 /**
  * Settles each grading of a lab once per policy. A command settles its class several times.
  *
- * Promises: the result equals that of `labGrade`. Students share one object for each test that did
+ * Promises: the points equal those of `labGrade`. Students share one object for each test that did
  * not fail, so nobody may change a result.
  * Read next: settle-lab.ts; row-grade.ts.
  */
 import type {LabFound} from '../grader/found';
 import {CommonValues} from '../journal/common-values';
 import type {LabGrade} from './grade';
+import {findMissingFiles, withMissingFiles} from './missing-files';
 import type {Policy} from './policy';
 import {labGrade} from './settle-lab';
 
@@ -21,15 +22,19 @@ const byPolicy = new WeakMap<Policy, SettledLabs>();
 /** Each reading of a journal has its own objects for the same policy. */
 const byPolicyText = new Map<string, SettledLabs>();
 
-export function sharedLabGrade(found: LabFound, policy: Policy): LabGrade {
+/** @param taken has the names of the graded files, if they are known. */
+export function sharedLabGrade(
+  found: LabFound, policy: Policy, taken?: readonly string[],
+): LabGrade {
   const {common, grades} = settledUnder(policy);
   const {scenarios, checksum, ...others} = found;
-  const key = JSON.stringify([others, checksum === undefined]);
+  const missingFiles = taken === undefined ? [] : findMissingFiles(found, taken);
+  const key = JSON.stringify([others, checksum === undefined, missingFiles]);
   const byKey = grades.get(scenarios) ?? new Map<string, LabGrade>();
   grades.set(scenarios, byKey);
   let grade = byKey.get(key);
   if (grade === undefined) {
-    grade = withSharedTests(labGrade(found, policy), common);
+    grade = withSharedTests(withMissingFiles(labGrade(found, policy), missingFiles), common);
     byKey.set(key, grade);
   }
   return checksum === undefined ? grade : {...grade, checksum};

@@ -16,6 +16,7 @@ import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import type {Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import {needsMissingFile, UPLOAD_LACKS} from '../points/missing-files';
 import {describePassedOver} from '../points/lab-account';
 import type {Attempt, LabAccount, StaffAccount} from '../points/lab-account';
 import {gradedForm, withListedNames} from '../points/safety';
@@ -83,7 +84,7 @@ function anonymizeLab(lab: LabGrade): LabGrade {
   return {
     ...pick(lab, [
       'lab', 'name', 'title', 'points', 'pointsMost', 'checksum', 'counted', 'ownPoints',
-      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater',
+      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater', 'missingFiles',
     ]),
     scenarios: lab.scenarios.map(anonymizeTest),
     ...definedFields({
@@ -117,6 +118,7 @@ function anonymizeTest(test: ScenarioGrade): ScenarioGrade {
 }
 
 function describeFailure(test: ScenarioGrade): string | undefined {
+  if (needsMissingFile(test)) return `${UPLOAD_LACKS} a file.`;
   if (test.verdict === 'not written') return 'a function that is still missing';
   const syntaxError = notLoaded(test);
   if (syntaxError !== undefined) return findPlace(syntaxError) ?? 'A file does not compile';

@@ -11,6 +11,7 @@ import {pointsByHand, roundPoints, settledPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade} from '../points/grade';
 import {TOTALS_FILE} from './formats/totals-csv';
 import {describeRefusals} from './lab-states';
+import {listMissingFileSentences} from './missing-file-words';
 import {findWorstProblem, labsInWords, signed, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
@@ -103,6 +104,8 @@ function newsOf(grade: Grade): string | undefined {
 function failuresOf({labs, typeErrors}: Grade): string {
   const all = labs.flatMap(lab => lab.scenarios);
   const worst = findWorstProblem({labs});
+  const missing = listMissingFileSentences(worst === undefined ? labs : [worst.lab]);
+  if (missing.length > 0) return missing.at(-1)!;
   const failed = worst?.test ?? all.find(one => one.verdict === 'failed');
   // A reader takes a failure to be of the last lab, unless it says otherwise.
   const place = worst !== undefined && worst.lab !== labs.at(-1) ? `lab ${worst.lab.lab}: ` : '';

@@ -5,6 +5,7 @@
  */
 import {UNREADABLE} from '../../scenario/fault-watch';
 import type {ScenarioGrade} from '../points/grade';
+import {needsMissingFile} from '../points/missing-files';
 
 /** Earlier versions name no rule, and end with 'nothing in it can run'. */
 const CANNOT_LOAD =
@@ -12,7 +13,8 @@ const CANNOT_LOAD =
 
 /** This also covers a wrong import, a missing export, and a top level that throws or loops. */
 export function hasBrokenFile(test: ScenarioGrade): boolean {
-  return test.card?.brokenFile !== undefined || notLoaded(test) !== undefined;
+  return test.card?.brokenFile !== undefined || notLoaded(test) !== undefined ||
+    needsMissingFile(test);
 }
 
 /** Returns the syntax error, such as 'skeleton/terms.ts:37: Parameter declaration expected'. */

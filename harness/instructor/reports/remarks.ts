@@ -14,6 +14,7 @@ import type {
 } from '../points/grade';
 import {gradedSymptom} from './graded-problems';
 import {courseMoment, freeTime} from '../points/lateness';
+import {needsUnwrittenCode} from '../points/missing-files';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
 import {refusalSentences} from './lab-states';
@@ -69,7 +70,7 @@ export function findWorstProblem({labs}: Pick<Grade, 'labs'>): WorstProblem | un
 
 /** Names the unwritten functions that a lab's tests have met. The list has one sentence or none. */
 export function unwrittenInWords({lab, scenarios}: LabGrade): readonly string[] {
-  const waiting = scenarios.filter(({verdict}) => verdict === 'not written');
+  const waiting = scenarios.filter(needsUnwrittenCode);
   if (waiting.length === 0) return [];
   const functions = new Set(waiting.flatMap(({reason = ''}) => UNWRITTEN.exec(reason)?.[1] ?? []));
   const list = functions.size === 0 ? '' : `: ${[...functions].join(', ')}`;

@@ -13,6 +13,7 @@ import type {Grade, LabGrade, Student} from '../../points/grade';
 import {ClassRows} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
 import {refusalSentences} from '../lab-states';
+import {listMissingFileSentences} from '../missing-file-words';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
 import {listStepSentences} from '../step-gains';
 import {membersOf} from './match-students';
@@ -66,6 +67,7 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
     ...grades.some(({comments}) => comments !== undefined) ? [COMMENTS] : [],
     ...grades.some(({sandbox}) => sandbox.wall !== undefined) ? WALL : [],
     ...grades.some(hasStepGains) ? [STEP_POINTS] : [],
+    ...grades.some(grade => grade.labs.some(lab => lab.missingFiles)) ? [MISSING_FILES] : [],
   ];
 }
 
@@ -122,6 +124,9 @@ const WALL: readonly Column[] = [
 ];
 
 const STEP_POINTS: Column = ['step points', ({labs}) => labs.flatMap(listStepSentences).join(' ')];
+
+const MISSING_FILES: Column =
+  ['missing files', ({labs}) => listMissingFileSentences(labs).join(' ')];
 
 const STAFF_TEXTS = ['reasons', 'comments'];
 /** Excel cuts a cell off at 32,767 characters. */

@@ -14,6 +14,7 @@ import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {noticesOnBrokenLabs} from '../broken-earlier';
 import {AT_ONCE, scoreSeenLateness, scoreSeenTests} from '../feedback';
 import {refusalSentences} from '../lab-states';
+import {noticesOnUpload} from '../missing-file-words';
 import {
   CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, describeSharedPart,
   commentInWords, explainLabPoints, findWorstProblem, remarksOn, unfinishedLines, unwrittenInWords,
@@ -96,9 +97,9 @@ function pointsTable(grade: Grade): readonly string[] {
 
 /** An older grading names no lab, and the table of points says all that it knows. */
 function brokenLabLines({labs}: Grade): readonly string[] {
-  return noticesOnBrokenLabs(labs.filter(({brokenEarlier}) => brokenEarlier !== undefined))
-    .flatMap(({headline, advice}) =>
-      ['', oneLine(headline), ...advice === '' ? [] : [oneLine(advice)]]);
+  const named = labs.filter(({brokenEarlier}) => brokenEarlier !== undefined);
+  return [...noticesOnUpload(labs), ...noticesOnBrokenLabs(named)].flatMap(({headline, advice}) =>
+    ['', oneLine(headline), ...advice === '' ? [] : [oneLine(advice)]]);
 }
 
 function whereToBegin(grade: Grade): readonly string[] {

@@ -11,6 +11,7 @@ import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
 import {refusalSentences} from '../lab-states';
+import {listMissingFileSentences} from '../missing-file-words';
 import {listStepSentences} from '../step-gains';
 import {labsInWords} from '../remarks';
 import {membersOf} from './match-students';
@@ -131,6 +132,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
   const notes = [
     ...describeMissingLabs(grade),
     ...refusalSentences(grade),
+    ...listMissingFileSentences(grade.labs),
     ...grade.labs.flatMap(listStepSentences),
     ...grade.late.map(describeLateness),
     ...describeMissingLines(grade),

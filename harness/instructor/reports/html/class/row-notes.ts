@@ -7,7 +7,9 @@
 import {gradedExtras} from '../../../points/extras';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime} from '../../../points/lateness';
+import {needsUnwrittenCode} from '../../../points/missing-files';
 import {labState} from '../../lab-states';
+import {describeMissingFiles} from '../../missing-file-words';
 import {isNotCompiling} from '../../mistakes';
 import type {MadeMistake} from '../../mistakes';
 import {listStepSentences} from '../../step-gains';
@@ -32,6 +34,8 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
   const labs = grade.labs.filter(isMeant);
   const lines: Content[] = flagsInLab(entry, lab).map(flag =>
     html`<b>${FLAG_WORDS[flag.kind].mark} ${flagTitle(flag)}:</b> ${brief(flag.text, 90)}`);
+  lines.push(...labs.flatMap(graded =>
+    describeMissingFiles(graded).map(fact => prefix(graded.lab) + fact)));
   if (first !== undefined && !isNotCompiling(first)) {
     lines.push(prefix(first.lab.lab) + brief(first.title, 120));
   }
@@ -114,7 +118,7 @@ function unwritten(labs: readonly LabGrade[]): readonly (readonly [number, strin
   const lacking = labs.map(({lab, scenarios}) => ({
     lab,
     testCount: scenarios.length,
-    waitingCount: scenarios.filter(({verdict}) => verdict === 'not written').length,
+    waitingCount: scenarios.filter(needsUnwrittenCode).length,
   })).filter(({waitingCount}) => waitingCount > 0);
   const begun = lacking.find(({testCount, waitingCount}) => waitingCount < testCount);
   const notBegun = lacking.find(({testCount, waitingCount}) => waitingCount === testCount);

@@ -9,9 +9,11 @@ import {checksumOf} from '../../../../submission/checksum';
 import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
+import {needsUnwrittenCode} from '../../../points/missing-files';
 import {withoutIndent} from '../../../points/typed-text';
 import type {StaffGrade} from '../../anonymous-grade';
 import {noticesOnBrokenLabs} from '../../broken-earlier';
+import {noticesOnUpload} from '../../missing-file-words';
 import {findAnswered, findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX, commentPoints, unwrittenInWords} from '../../remarks';
@@ -72,7 +74,8 @@ export function isOfNewest({digest}: Grade, {checksum}: LabGrade): boolean {
 }
 
 export function brokenLabNotices(labs: readonly LabGrade[]): readonly Content[] {
-  return noticesOnBrokenLabs(labs).map(({headline, advice}) => html`<b>${headline}</b> ${advice}`);
+  return [...noticesOnUpload(labs), ...noticesOnBrokenLabs(labs)]
+    .map(({headline, advice}) => html`<b>${headline}</b> ${advice}`);
 }
 
 function summarise({scenarios}: LabGrade, mistakes: readonly OwnMistake[]): string {
@@ -117,7 +120,7 @@ function withoutPlace(text: string): string {
 
 /** One missing function keeps many tests waiting, so each is named once. */
 function unwrittenCard({scenarios}: LabGrade, pane: CodePane): Content {
-  const waiting = scenarios.filter(({verdict}) => verdict === 'not written');
+  const waiting = scenarios.filter(needsUnwrittenCode);
   if (waiting.length === 0) return NOTHING;
   // A run on stand-ins has only the test's section in place of the function.
   const testsByFunction =

@@ -6,6 +6,7 @@
 import {groupedBy} from '../../../../system/grouped-by';
 import {sumOf} from '../../../points/grade';
 import type {LabGrade, ScenarioGrade} from '../../../points/grade';
+import {needsUnwrittenCode} from '../../../points/missing-files';
 import {hasBrokenFile} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import type {Content} from '../markup';
@@ -42,7 +43,7 @@ function partPointsInWords(lab: LabGrade, letter: string, tests: readonly Scenar
 function verdicts(lab: LabGrade, tests: readonly ScenarioGrade[], setting: ListSetting): Content {
   const notRun = tests.filter(hasBrokenFile);
   const failed = tests.filter(test => test.verdict === 'failed' && !hasBrokenFile(test));
-  const notWritten = tests.filter(({verdict}) => verdict === 'not written');
+  const notWritten = tests.filter(needsUnwrittenCode);
   const passed = tests.filter(({verdict}) => verdict === 'passed');
   return [
     failed.map(test => failedTest(lab, test, setting)),

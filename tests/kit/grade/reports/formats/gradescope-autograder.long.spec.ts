@@ -65,7 +65,7 @@ describe('the zip of a kit that is not whole', () => {
   afterEach(() => stubs.restore());
 
   it('is refused if a listing hides the kit', () => {
-    stubs.stub(fs.Dirent.prototype, 'isDirectory').returns(false);
+    stubs.stub(fs, 'readdirSync').callThrough().withArgs(path.join(kit, 'harness')).returns([]);
     expect(makeZip).to.throw('the kit lacks harness/cli/flotilla.js, so no zip is written');
   });
 

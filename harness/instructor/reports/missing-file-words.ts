@@ -1,0 +1,26 @@
+/**
+ * Tells a student and her instructor which of a lab's files her upload lacks.
+ *
+ * Read next: points/missing-files.ts, which finds them.
+ */
+import type {LabGrade} from '../points/grade';
+import {UPLOAD_LACKS} from '../points/missing-files';
+import type {BrokenNotice} from './broken-earlier';
+
+const LIST = new Intl.ListFormat('en-GB');
+
+export function noticesOnUpload(labs: readonly LabGrade[]): readonly BrokenNotice[] {
+  return labs.flatMap(({lab, missingFiles}) => (missingFiles === undefined ? [] : {
+    headline: `${UPLOAD_LACKS} ${LIST.format(missingFiles)}.`,
+    advice: `Lab ${lab} was graded without ${missingFiles.length === 1 ? 'it' : 'them'}.`,
+  }));
+}
+
+/** Returns 'the upload lacks terms.ts', or nothing. */
+export function describeMissingFiles({missingFiles}: LabGrade): readonly string[] {
+  return missingFiles === undefined ? [] : [`the upload lacks ${LIST.format(missingFiles)}`];
+}
+
+export function listMissingFileSentences(labs: readonly LabGrade[]): readonly string[] {
+  return labs.flatMap(lab => describeMissingFiles(lab).map(fact => `In lab ${lab.lab}, ${fact}.`));
+}
