@@ -35,8 +35,8 @@ export async function courseExamCommand(
   const scratch = makeTemporaryFolder('flotilla-download-');
   process.once('exit', () => removeFolder(scratch));
   const {fileNames = course.policy.fileNames} = options;
-  const {folder, alone, notes} =
-    await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
+  const {folder, alone, notes} = await openDownload(download, scratch,
+    {fileNames, clock: CourseClock.of(course.policy), classList: members});
   const pattern = options.fileNames ?? fittingPattern(folder, fileNames);
   const all = whoIsWho(
     alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER, pattern) : [alone],

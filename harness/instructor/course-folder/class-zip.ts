@@ -7,6 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isLitter} from '../grader/intake/class-folder';
 import type {CourseClock} from '../points/course-clock';
 import {Refused} from '../../submission/intake/refused';
 import {zipEntries} from '../../submission/intake/zip-entries';
@@ -26,7 +27,7 @@ export async function unzipClass(
   const skipped: string[] = [];
   await visitZip(file, async ({name, modifiedAt, isWallTime, kind, unpack}) => {
     const parts = partsOfName(name);
-    if (parts[0] === '__MACOSX' || parts.length === 0) return;
+    if (parts.length === 0 || parts[0] !== '..' && isLitter(parts[0]!)) return;
     const isLink = kind === 'a link';
     if (isLink || parts.includes('..') || name.includes('\0')) {
       skipped.push(name);
@@ -54,7 +55,7 @@ export function unpackedPath(folder: string, name: string): string {
   return path.join(folder, ...partsOfName(name).map(allowedName));
 }
 
-function partsOfName(name: string): readonly string[] {
+export function partsOfName(name: string): readonly string[] {
   return name.split('/').filter(part => part !== '' && part !== '.');
 }
 

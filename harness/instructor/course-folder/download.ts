@@ -1,21 +1,27 @@
 /**
- * Turns a download into a folder of submissions: a zip or a folder, of a class or of one student.
+ * Turns a download into a folder of submissions. It may be a folder, a zip or a lone file.
  *
+ * Promises: one student's work counts for the same student as it would in her class's download.
  * Read next: class-zip.ts; grader/intake/class-folder.ts, which finds the submissions.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
-import {downloadsIn} from '../grader/intake/downloads';
+import {isFolder} from '../../system/held-files.js';
+import {isLitter, readWithoutLitter} from '../grader/intake/class-folder';
+import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
 import {isArchive, stemOf} from '../grader/intake/open-file-tree';
 import type {Submission} from '../grader/intake/submission';
 import type {CourseClock} from '../points/course-clock';
+import type {Student} from '../points/grade';
+import type {Member} from '../journal/journal';
+import {findInClassLists, indexClassList} from '../people/class-lookup';
 import {nameList} from '../people/name-list';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
-import {unzipClass, visitZip} from './class-zip';
+import {partsOfName, unzipClass, visitZip} from './class-zip';
 
 export interface Download {
   readonly folder: string;
@@ -28,10 +34,15 @@ export interface DownloadOptions {
   /** The pattern for the names of a platform that the kit does not know. */
   readonly fileNames: string | undefined;
   readonly clock: CourseClock | undefined;
+  readonly classList?: readonly Member[];
 }
 
+/** Lists the names at the top of a download, or in one of its folders. */
+type Content = (inner?: string) => readonly string[];
+type FindStudents = (name: string) => readonly Student[];
+
 /** Each student's zip or folder has such a name, until a platform or a person renames it. */
-const NOBODYS_NAME = /^(?:hand-in|skeleton)(?:[ -]?\(?\d+\)?)?$/i;
+const NOBODYS_NAME = /^(?:hand-in|skeleton|student-kit)(?:[ -]?\(?\d+\)?)?$/i;
 
 /** The folder is removed afterwards, even if the process ends first. */
 export async function withScratchFolder<Result>(
@@ -50,44 +61,91 @@ export async function withScratchFolder<Result>(
 
 /** @param scratch an empty folder, which the caller removes. @throws WrongUse */
 export async function openDownload(
-  named: string, scratch: string, {fileNames, clock}: DownloadOptions,
+  named: string, scratch: string, {fileNames, clock, classList = []}: DownloadOptions,
 ): Promise<Download> {
   const place = path.resolve(named);
   if (!fs.existsSync(place)) throw new WrongUse(`there is no download "${named}"`);
-  if (fs.statSync(place).isDirectory()) {
-    return isOneSubmission(fs.readdirSync(place)) ? oneSubmission(named, fileNames)
-      : {folder: classIn(place, fileNames), notes: []};
+  const isZip = !isFolder(place) && /\.zip$/i.test(place);
+  const lists = [indexClassList(classList)];
+  const findStudents: FindStudents = name => findInClassLists(lists, name)?.students ?? [];
+  const alone = readAlone(place, fileNames);
+  const content = isFolder(place) ? listFolder(place) : isZip ? await listZip(named) : () => [];
+  if (isOneSubmission(alone, content, findStudents)) {
+    if (!NOBODYS_NAME.test(alone.name)) return {folder: path.dirname(place), alone, notes: []};
+    throw new WrongUse(`the name "${path.basename(place)}" does not say whose submission it is: ` +
+      `rename it to the student's id or e-mail, such as s17${path.extname(place)}`);
   }
-  if (!/\.zip$/i.test(place)) {
-    throw new WrongUse(`"${named}" is neither a zip nor a folder` +
+  if (!isFolder(place) && !isZip) {
+    throw new WrongUse(`"${named}" is neither a zip nor a folder, and is named after no student` +
       (isArchive(place) ? ': unpack it first' : ''));
   }
-  const tops: string[] = [];
-  await visitZip(named, async entry => void tops.push(entry.name.split('/')[0] ?? ''));
-  if (isOneSubmission(tops)) return oneSubmission(named, fileNames);
-  const skipped = await unzipClass(named, scratch, clock);
+  const skipped = isZip ? await unzipClass(named, scratch, clock) : [];
   return {
-    folder: classIn(scratch, fileNames),
+    folder: classIn(isZip ? scratch : place, fileNames, findStudents),
     notes: skipped.length === 0 ? []
       : [`Not unpacked, because they are links or have unusable names: ${nameList(skipped)}`],
   };
 }
 
-/** It is named as it would be in a download of the whole class. @throws WrongUse */
-function oneSubmission(named: string, fileNames: string | undefined): Download {
-  const place = path.resolve(named);
+/** It is named as it would be in a download of the whole class. */
+function readAlone(place: string, fileNames: string | undefined): Submission {
   const [folder, own] = [path.dirname(place), path.basename(place)];
   const entries = readFolder(folder).filter(({name}) => name === own);
-  const [alone = {name: stemOf(own).normalize('NFC'), path: place}] =
-    downloadsIn(folder, entries, fileNames);
-  if (!NOBODYS_NAME.test(alone.name)) return {folder, alone, notes: []};
-  throw new WrongUse(`the name "${own}" does not say whose submission it is: rename it to the ` +
-    `student's id or e-mail, such as s17${path.extname(own)}`);
+  const isPlainFile = fs.statSync(place).isFile() && !isArchive(own);
+  const stem = isPlainFile ? path.parse(own).name : stemOf(own);
+  return downloadsIn(folder, entries, fileNames)[0] ?? {name: stem.normalize('NFC'), path: place};
 }
 
-function isOneSubmission(names: readonly string[]): boolean {
-  const stems = names.filter(name => !name.startsWith('.') && name !== '__MACOSX').map(stemOf);
-  if (stems.length === 1 && NOBODYS_NAME.test(stems[0]!)) return true;
+function listFolder(folder: string): Content {
+  return (inner = '') => {
+    const place = path.join(folder, inner);
+    return isFolder(place) ? readWithoutLitter(place).map(({name}) => name) : [];
+  };
+}
+
+async function listZip(file: string): Promise<Content> {
+  const paths: (readonly string[])[] = [];
+  await visitZip(file, async ({name}) => void paths.push(partsOfName(name)));
+  return inner => [...new Set(paths.flatMap(([top, below]) =>
+    (inner === undefined ? top : top === inner ? below : undefined) ?? []))]
+    .filter(name => !isLitter(name));
+}
+
+/**
+ * A student's name decides before the layout does. The names inside can overrule it, because a
+ * class's download may be called '1' in a course whose ids are numbers.
+ *
+ * @throws WrongUse
+ */
+function isOneSubmission(alone: Submission, content: Content, findStudents: FindStudents): boolean {
+  const top = content();
+  if (looksLikeSubmission(top)) return true;
+  const owners = findStudents(alone.name);
+  if (owners.length === 0 && alone.platformName === undefined) return false;
+  const [wrapper, ...further] = top.filter(name => content(name).length > 0);
+  const below = wrapper === undefined || further.length > 0 ? [] : content(wrapper);
+  const isWrapped = looksLikeSubmission(below);
+  const inside = isWrapped ? top : [...top, ...below];
+  const ofPlatforms = inside.filter(name => platformsAlike([name]).length > 0);
+  if (ofPlatforms.length > 1 || ofPlatforms.some(isSurelyOfPlatform)) return false;
+  if (isSurelyOfPlatform(path.basename(alone.path))) return true;
+  const others = inside
+    .filter(name => findStudents(stemOf(name)).some(student => !owners.includes(student)));
+  // A class's zip may happen to fit Canvas's names, or the course's pattern.
+  if (owners.length === 0) return top.length === 0 || isWrapped && others.length === 0;
+  if (others.length === 1 && !findStudents(stemOf(others[0]!)).includes(owners[0]!)) {
+    throw new WrongUse(`"${path.basename(alone.path)}" is named after one student, and ` +
+      `"${others[0]}" in it after another: rename the one that is wrong`);
+  }
+  return others.length === 0;
+}
+
+function isSurelyOfPlatform(name: string): boolean {
+  return platformsAlike([name]).some(({isDistinct}) => isDistinct);
+}
+
+function looksLikeSubmission(names: readonly string[]): boolean {
+  if (names.length === 1 && NOBODYS_NAME.test(stemOf(names[0]!))) return true;
   const labFiles = allLabs().flatMap(({files}) => files.map(({file}) => file));
   const own = new Set(names.filter(name => name === 'skeleton' || labFiles.includes(name)));
   // A class may have one stray file of a lab beside many folders.
@@ -96,20 +154,20 @@ function isOneSubmission(names: readonly string[]): boolean {
 }
 
 /** Gradescope, and people who zip a folder, put the class into one more folder. */
-function classIn(folder: string, fileNames: string | undefined): string {
-  const entries = visibleEntries(folder);
+function classIn(
+  folder: string, fileNames: string | undefined, findStudents: FindStudents,
+): string {
+  const entries = readWithoutLitter(folder);
   const [only] = entries;
   if (entries.length !== 1 || !only!.isDirectory() ||
     downloadsIn(folder, entries, fileNames).length > 0) return folder;
   const inner = path.join(folder, only!.name);
-  const below = visibleEntries(inner);
-  const isClass = !isOneSubmission(below.map(({name}) => name)) &&
-    (below.filter(entry => entry.isDirectory() || isArchive(entry.name)).length > 1 ||
-      downloadsIn(inner, below, fileNames).length > 0);
+  if (isOneSubmission({name: only!.name, path: inner}, listFolder(inner), findStudents)) {
+    return folder;
+  }
+  const below = readWithoutLitter(inner);
+  const parts = below.filter(entry => entry.isDirectory() || isArchive(entry.name));
+  const isClass = parts.length > 1 || downloadsIn(inner, below, fileNames).length > 0 ||
+    parts.some(({name}) => findStudents(stemOf(name)).length > 0);
   return isClass ? inner : folder;
-}
-
-function visibleEntries(folder: string): readonly fs.Dirent[] {
-  return readFolder(folder)
-    .filter(({name}) => !name.startsWith('.') && name !== '__MACOSX');
 }

@@ -9,6 +9,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../../system/folder-entries';
+import {isSideFile} from '../../../system/source-names';
+import {isSkipped} from '../../../submission/intake/file-tree';
 import {downloadsIn, namesOf} from './downloads';
 import {isArchive, isForeignArchive, stemOf} from './open-file-tree';
 import {labelsIn} from './platforms/labels';
@@ -17,6 +19,18 @@ import type {Records} from './platforms/platform';
 import {isPushed} from './submission';
 import {isOfTestStudent} from './platforms/canvas';
 import type {Submission} from './submission';
+
+/** Windows, Linux and Synology put these folders on a drive. */
+const DRIVE_FOLDERS = ['$RECYCLE.BIN', 'System Volume Information', 'lost+found', '@eaDir'];
+
+/** Says whether a system or a tool has left this entry in a download, as it does `__MACOSX`. */
+export function isLitter(name: string): boolean {
+  return isSkipped(`${name}/`) || isSideFile(name) || DRIVE_FOLDERS.includes(name);
+}
+
+export function readWithoutLitter(folder: string): readonly fs.Dirent[] {
+  return readFolder(folder).filter(({name}) => !isLitter(name));
+}
 
 /** By name. Where two would share one, archives keep their ending. */
 export function submissionsIn(
@@ -102,8 +116,7 @@ interface Sorted {
 }
 
 function sorted(folder: string, pattern?: string, records?: Records): Sorted {
-  const entries = readFolder(folder)
-    .filter(({name}) => !name.startsWith('.'));
+  const entries = readWithoutLitter(folder);
   const downloads = downloadsIn(folder, entries, pattern, records);
   const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = [], copies = []}) =>
     [uploads, ignored, ...[...attempts, ...copies].map(one => one.uploads ?? [])]
