@@ -22,7 +22,7 @@ import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
-import {isAnonymous} from '../reports/anonymous-view';
+import {isAnonymous, isUnmatched} from '../reports/anonymous-view';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, unlessConfirmed,
@@ -79,12 +79,15 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       submission: gradesByPerson.get(person)?.submission,
     }));
   const hidden = findHiddenStudents(grades);
-  const unlisted =
-    listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person));
-  const anonymous = unlisted.filter(({people}) => gradesByPerson.get(people[0]!)?.isAnonymous);
-  const strangers = listingMatter('Handed in, but not in students.csv',
+  const unlisted = listItems(person => grades.people.isUnlisted(person) && !hidden.has(person) &&
+    !isWithdrawnWhole(gradesByPerson.get(person)));
+  const anonymous = unlisted.filter(({people}) => {
+    const grade = gradesByPerson.get(people[0]!);
+    return grade !== undefined && isUnmatched(grade);
+  });
+  const waiting = listingMatter('In no gradebook, because they are not in students.csv',
     unlisted.filter(item => !anonymous.includes(item)),
-    ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
+    ['sender is not in students.csv', 'senders are not in students.csv'], IN_TEXT);
   const leavers = listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades))
     .flatMap(({people, shown}) => {
       // A student who hands in another lab on his own may not have left after all.
@@ -98,10 +101,10 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     headline: 'students.csv lists 0 students',
   };
   return [
-    ...listed.size === 0 ? asHarmless([ofEmptyList]) : strangers.map(matter =>
-      ({...matter, text: `${matter.text}. Add them there, or name their students with ${
-        listOwnerOptions(grades.people)}`})),
-    ...listed.size === 0 ? [] : findWaitingForNames(anonymous, grades),
+    ...listed.size === 0 ? asHarmless([ofEmptyList]) : [],
+    ...waiting.map(matter => ({...matter, text: `${matter.text}. Add them there, name their ` +
+      `students with ${listOwnerOptions(grades.people)}, or run: course withdraw NAME LAB`})),
+    ...findWaitingForNames(anonymous, grades),
     ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
       'takes their points', listItems(person => hidden.has(person)),
     ['name is hidden by Moodle', 'names are hidden by Moodle'],
@@ -112,7 +115,12 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   ];
 }
 
-/** A roster would end the anonymity, so the remedy is not that for other strangers. */
+function isWithdrawnWhole(grade: Grade | undefined): boolean {
+  return grade?.withdrawn !== undefined && grade.notGraded === undefined &&
+    settledPoints(grade) === undefined;
+}
+
+/** A roster would end the anonymity, so the remedy is not that of a waiting sender. */
 function findWaitingForNames(
   all: readonly MatterItem[], {rowOf, grades}: ClassGrades,
 ): readonly Matter[] {

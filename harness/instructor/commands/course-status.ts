@@ -91,7 +91,8 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     const byState = countsByLab.get(number);
     const counts = [
       byState?.get('graded'),
-      countStudents(grades.grades.filter(({late}) => late.some(one => one.lab === number))),
+      countStudents(classRows.listRows([number])
+        .filter(({late}) => late.some(one => one.lab === number))),
       ...ungradedStates.map(state => byState?.get(state)),
     ];
     return [[

@@ -85,13 +85,17 @@ function classChanges(pairs: readonly StudentPair[]): readonly string[] {
     return labels.length === 0 ? [] : [`${what}: ${nameList(labels)}`];
   };
   return [
-    ...line('New in the class', ({before}) => before === undefined),
-    ...line('No longer in the class', ({after}) => after === undefined),
+    ...line('New in the class', ({before, after}) => isStudent(after) && !isStudent(before)),
+    ...line('No longer in the class', ({before, after}) => isStudent(before) && !isStudent(after)),
     ...line('Held back now', ({before, after}) =>
       after?.isHeld === true && before?.isHeld !== true),
     ...line('No longer held back', ({before, after}) =>
       after?.isHeld === false && before?.isHeld === true),
   ];
+}
+
+function isStudent(points: StudentPoints | undefined): boolean {
+  return points !== undefined && !points.grade.isUnlisted;
 }
 
 function changeInWords({student, cell, before, after}: PointChange): string {

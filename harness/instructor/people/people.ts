@@ -23,8 +23,8 @@ import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {Register} from './register';
 import type {Person} from './register';
 import {ListedSections} from './listed-sections';
+import {RevealedUploads} from './revealed-uploads';
 import {Sightings} from './sightings';
-import type {OwnedPart} from './sightings';
 import {classListsIn, inTime} from '../journal/telling-runs';
 import {isWithdrawnBy, withoutLab} from '../journal/withdrawals';
 
@@ -71,6 +71,7 @@ export class People {
   readonly anonymity: Anonymity;
   readonly sightings: Sightings;
   readonly register: Register;
+  private readonly revealed: RevealedUploads;
   private readonly seen = new Map<Person, Seen>();
   /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */
   private readonly originals = new Map<HandIn, HandIn>();
@@ -93,7 +94,8 @@ export class People {
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.teams =
       new DeclaredTeams(classListsIn(handIns.runs), (member, list) => this.behind(member, list));
-    this.parts = withoutRevealed(this.sightings.parts, this.anonymity)
+    this.revealed = new RevealedUploads(this.sightings.parts, handIns.runs, this.anonymity);
+    this.parts = this.sightings.parts.filter(part => !this.revealed.isReplaced(part))
       .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
@@ -108,6 +110,11 @@ export class People {
         [handIn, sections.ofHandIn(handIn, this.ownersOf(handIn))] as const);
       return {...row, sectionsByHandIn: new Map(byHandIn)};
     });
+  }
+
+  /** Only the class list makes a student. Without one, every sender is a student. */
+  isUnlisted(person: Person): boolean {
+    return this.listed.size > 0 && !this.listed.has(person) && !this.removed.has(person);
   }
 
   /** Finds the students whom a line of a run or a list names, without their declared teams. */
@@ -189,7 +196,7 @@ export class People {
     }
     const named = [...this.seen.values()].filter(({names}) => names.has(submission))
       .map(({person}) => person);
-    if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
+    if (named.length === 0) return this.findAuthors(submission, checksum);
     if (named.length < 2 || student?.name === undefined) return named;
     // An anonymous group is called by its own name in every lab, so its files say who is meant.
     const owners = checksum === undefined ? [] : this.findRevealed(checksum, submission);
@@ -198,13 +205,22 @@ export class People {
     return called.length > 0 ? called : owners;
   }
 
+  /** Finds the students of a pseudonym that is gone: by its files, or else by its number. */
+  private findAuthors(submission: string, checksum: string | undefined): readonly Person[] {
+    const hidden = this.revealed.listHidden(submission);
+    const digest = hidden.findLast(({refused}) => refused === undefined)?.digest;
+    const files = checksum ?? (digest && checksumOf(digest));
+    const byFiles = files === undefined ? [] : this.findRevealed(files);
+    if (byFiles.length > 0) return byFiles;
+    const named = hidden.flatMap(handIn => this.revealed.findByNumber(handIn));
+    return findOnlyTeam(named.map(handIn => this.ownersOf(handIn)));
+  }
+
   /** Finds nobody if students of different submissions have handed in these files. */
   private findRevealed(checksum: string, submission?: string): readonly Person[] {
-    const groups = (this.ownersByChecksum().get(checksum) ?? [])
+    return findOnlyTeam((this.ownersByChecksum().get(checksum) ?? [])
       .filter(([handIn]) => submission === undefined || handIn.submission === submission)
-      .map(([, people]) => people);
-    const everybody = [...new Set(groups.flat())];
-    return groups.some(group => group.length === everybody.length) ? everybody : [];
+      .map(([, people]) => people));
   }
 
   private findRestoredIds(members: readonly Member[]): People['restoredIds'] {
@@ -323,14 +339,10 @@ export class People {
   }
 }
 
-/** An anonymous hand-in is dropped once the same bytes have come again with a name. */
-function withoutRevealed(parts: readonly OwnedPart[], anonymity: Anonymity): readonly OwnedPart[] {
-  const keysOf = ({digest, refused, assignment}: HandIn): readonly string[] =>
-    assignment.map(lab => `${lab} ${digest} ${refused}`);
-  const named = new Set(parts.map(({handIn}) => handIn)
-    .filter(one => !one.isOldFormat && !anonymity.isPseudonym(one.submission)).flatMap(keysOf));
-  return parts.filter(({handIn, sighting}) => !anonymity.isPseudonym(handIn.submission) ||
-    sighting.students.length > 0 || !keysOf(handIn).every(key => named.has(key)));
+/** Returns nobody unless one of the teams includes all the others. */
+function findOnlyTeam(teams: readonly (readonly Person[])[]): readonly Person[] {
+  const everybody = [...new Set(teams.flat())];
+  return teams.some(team => team.length === everybody.length) ? everybody : [];
 }
 
 /**

@@ -283,6 +283,8 @@ export interface Grade {
   readonly submission: string;
   /** True if the platform hides whose submission it is. Only a grade of a class has this. */
   readonly isAnonymous?: true;
+  /** True if a course has a class list, and its sender is not on it. */
+  readonly isUnlisted?: true;
   readonly student?: Student;
   /** All members of the group, if several students handed it in; `student` is the first. */
   readonly students?: readonly Student[];

@@ -128,8 +128,8 @@ function listWaitingSlips({handIns}: Row, {excused}: Settled, {labs}: Class): re
     .filter(waitsForSandbox);
 }
 
-type AboutRow = Pick<Grade,
-  'schema' | 'policy' | 'submission' | 'isAnonymous' | 'student' | 'students' | 'maybeAlso'>;
+type AboutRow = Pick<Grade, 'schema' | 'policy' | 'submission' | 'isAnonymous' | 'isUnlisted' |
+  'student' | 'students' | 'maybeAlso'>;
 
 function aboutRow(row: Row, {run, people}: Class): AboutRow {
   const {name, students, maybeAlso} = row;
@@ -137,9 +137,20 @@ function aboutRow(row: Row, {run, people}: Class): AboutRow {
   return {
     schema: 1, policy: run.policyDigest, submission: name,
     ...people.anonymity.hidesRow(row) && {isAnonymous: true},
+    ...isUnlisted(row, people) && {isUnlisted: true},
     ...definedFields({student}), ...others.length === 0 ? {} : {students},
     ...maybeAlso.length === 0 ? {} : {maybeAlso},
   };
+}
+
+function isUnlisted(row: Row, people: People): boolean {
+  return row.people.every(person => people.isUnlisted(person));
+}
+
+/** The term of a waiting or a nameless sender is unknown, so her grade covers only her uploads. */
+function isSenderOnly(row: Row, {people}: Class): boolean {
+  return isUnlisted(row, people) ||
+    people.anonymity.hidesRow(row) && row.students.every(({id, email}) => !id && !email);
 }
 
 function listCounted(versions: readonly Version[], {labs}: Settled): Version[] {
@@ -231,17 +242,19 @@ function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
 ): Settled & LabStandings & Pick<Grade, 'comments' | 'accounts' | 'timeZone'> {
   const {run: {policy}, labs: ofClass, extras, entries} = of;
+  const hasNoTerm = isSenderOnly(row, of);
   const dates = dueFor(row, of);
   const withdrawn = of.people.withdrawnLabs(row);
   const withdrawnByLab = new Map(ofClass.map(({lab}) =>
     [lab, withdrawn.includes(lab) ? listWithdrawn(row, lab, of) : []]));
   const {accounts: ofAllLabs, ...settled} = settleWithAccounts({
-    ...dates, typeErrors, isCourse: of.isCourse,
+    ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm,
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.of(row.team ?? row, row.students[0]),
     adjustments: entries.adjustmentsFor(row),
   }, policy, withdrawnByLab);
-  const missing = ofClass.filter(({lab}) =>
+  const expected = ofClass.filter(({lab}) => !hasNoTerm || isHandedIn(row, lab, of));
+  const missing = expected.filter(({lab}) =>
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
   const notGraded = missing.map(({lab}) => lab);
   const overdue = missing.filter(({lab}) => findDeadlineMs(row, lab, of) < of.nowMs);

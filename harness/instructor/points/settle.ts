@@ -40,6 +40,8 @@ export interface Unsettled extends DueFor {
   /** These count, unless errors cost points and the hand-ins have their own. */
   readonly typeErrors: readonly string[];
   readonly isCourse?: boolean;
+  /** True for a sender whose other work is unknown. She lacks no exam, and has no days left. */
+  readonly hasNoTerm?: boolean;
   /** The student's lines in the lists of an exam and a hunt. */
   readonly answers?: AnswersByKind;
   /** Points by hand, the oldest first. */
@@ -100,7 +102,7 @@ function withTimes(
 }
 
 function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
-  const {entries, sectionsFor, labs, answers = {}} = unsettled;
+  const {entries, sectionsFor, labs, answers = {}, hasNoTerm = false} = unsettled;
   const {excused = [], excusedDays = 0, override, held} = joinSettings(entries);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
@@ -110,7 +112,8 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
     .map(handIns => withTimes(handIns, unsettled, {policy, own}));
   const graded = timed.map(handIns => joinRepeatedHandIns(withoutWrongUploads(handIns), ownPolicy));
   const extras = {
-    ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
+    ...settleExtras(answers, policy, {hasNoTerm}),
+    ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };
   const {adjustments = []} = extras;
   const adjusted = graded.map(handIns => withAdjustment(handIns, adjustments));
@@ -125,7 +128,7 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
     ...extras, typeErrors, typePenalty, late,
-    ...timeLeft,
+    ...hasNoTerm ? {} : timeLeft,
     ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
     total: override?.points ??
       Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
@@ -191,11 +194,13 @@ function settleByHand(
 }
 
 /** An extra counts once somebody is in its list: then it has taken place. */
-function settleExtras(answersByKind: AnswersByKind, policy: Policy): ExtraGrades {
+function settleExtras(
+  answersByKind: AnswersByKind, policy: Policy, {hasNoTerm}: Pick<Unsettled, 'hasNoTerm'>,
+): ExtraGrades {
   return Object.fromEntries(EXTRAS.flatMap(({kind}) => {
     const {points: pointsMost = 0, lines = []} = policy[kind] ?? {};
-    if (lines.length === 0) return [];
     const answers = answersByKind[kind];
+    if (lines.length === 0 || hasNoTerm && answers === undefined) return [];
     return [[kind, answers === undefined ? {points: 0, pointsMost} : {
       points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
     }]];

@@ -55,7 +55,7 @@ export function anonymizeGrade(grade: StaffGrade): StaffGrade {
       'digest', 'handedInNothing', 'release', 'notGraded', 'missed', 'overdue', 'pending',
       'withdrawn', 'excused', 'points', 'pointsMost', 'quiz', 'hunt', 'columns', 'adjustments',
       'typePenalty', 'late', 'daysLeft', 'hoursLeft', 'ownDueDates', 'timeZone', 'held',
-      'override', 'total', 'times', 'isAnonymous', 'unwitnessed',
+      'override', 'total', 'times', 'isAnonymous', 'isUnlisted', 'unwitnessed',
     ]),
     labs: grade.labs.map(anonymizeLab),
     files: grade.files.map(anonymizeFile),

@@ -25,7 +25,9 @@ const WORD_BREAK = /[^\w-]+/;
 const HIDDEN_MATTER = 'The details may name a student, so only the terminal shows them. In a ' +
   'course, run: course status';
 
-export function isAnonymous(grade: Grade): boolean {
+type Sender = Pick<Grade, 'isAnonymous' | 'isUnlisted' | 'student' | 'students'>;
+
+export function isAnonymous(grade: Sender): boolean {
   return grade.isAnonymous === true;
 }
 
@@ -51,7 +53,8 @@ export class ClassRows {
   }
 
   hasRow(grade: Grade, lab: number): boolean {
-    if (!this.hidesNames(lab) && !this.unmatched.has(grade.submission)) return true;
+    const isExpected = !grade.isUnlisted && !this.unmatched.has(grade.submission);
+    if (isExpected && !this.hidesNames(lab)) return true;
     const {withdrawn = [], adjustments = []} = grade;
     return labState(grade, lab) !== 'handed in nothing' || withdrawn.includes(lab) ||
       adjustments.some(adjustment => adjustment.lab === lab);
@@ -61,13 +64,14 @@ export class ClassRows {
     return labs.length === 0 || labs.some(lab => this.hasRow(grade, lab));
   }
 
+  /** Lists the rows that count as the class. A waiting sender has a row, and does not count. */
   listRows(labs: readonly number[]): readonly Grade[] {
-    return this.everybody.filter(grade => this.hasAnyRow(grade, labs));
+    return this.everybody.filter(grade => !isWaitingSender(grade) && this.hasAnyRow(grade, labs));
   }
 
   /** Rows of different labs may be one student's, so this is the count of the largest lab. */
   countClass(): number {
-    const named = this.everybody.filter(({submission}) => !this.unmatched.has(submission));
+    const named = this.listRows([]).filter(({submission}) => !this.unmatched.has(submission));
     const ofLabs = [...this.anonymousLabs].map(lab => this.listRows([lab]));
     return Math.max(...[named, ...ofLabs].map(countStudents));
   }
@@ -92,8 +96,13 @@ export function listClassRows({grades, unreached = []}: ClassGrades): ClassRows 
 }
 
 /** A worksheet or a roster may have said whose submission it is. */
-function isUnmatched(grade: Grade): boolean {
+export function isUnmatched(grade: Sender): boolean {
   return isAnonymous(grade) && studentsOf(grade).every(({id, email}) => !id && !email);
+}
+
+/** She waits for a line in the class list. Anonymous work is a student's whose name will come. */
+export function isWaitingSender(grade: Sender): boolean {
+  return grade.isUnlisted === true && !isUnmatched(grade);
 }
 
 /** @param flags were found in the whole grade, because confirmations depend on its texts. */

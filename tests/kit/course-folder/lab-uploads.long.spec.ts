@@ -429,7 +429,7 @@ describe('a lab\'s files for upload', () => {
     trial.handIn('dl/Participant_101_assignsubmission_file', 7);
     const moodle = writeWorksheet(1, [{isHidden: true}, {isHidden: true}]);
     await trial.grade(1, 'dl', {moodle});
-    expect(readStatus()).to.match(/moodle\.csv: 2 submissions left out.*puts no grade in doubt/);
+    expect(readStatus()).to.match(/only its worksheet takes their points.*no grade in doubt/);
     await report({moodle: writeWorksheet(1)});
     expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
     expect(trial.read('results/moodle.csv')).to.match(/Ada Lovelace,8,/);

@@ -14,6 +14,7 @@ import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
+import {isUnmatched} from '../anonymous-view';
 import {IN_TEXT, listShown, summarizeItems} from '../matters';
 import {fillColumn} from './canvas-column';
 import {TEST_STUDENT} from './gradebook-people';
@@ -70,7 +71,9 @@ function filledIn(
   const upload = new Upload(table, UPLOAD, context);
   for (const note of table.notes) tell(note);
   const students = studentsIn(table);
-  const matched = matchStudents(grades, students, name => rowsOfDownload(students, name));
+  // A course has an item of its own for anonymous work.
+  const named = grades.filter(grade => !grade.isUnlisted || !isUnmatched(grade));
+  const matched = matchStudents(named, students, name => rowsOfDownload(students, name));
   repairIds(table, students, matched);
   for (const column of columns) {
     const position = columnNamed(table, column);

@@ -4,6 +4,7 @@
  * Promises: the surest key that both sides have decides, and a submission's name only if there is
  * none. A key that two rows share, or a row that two grades claim, decides nothing. Students
  * without a row, rows without points, and rows with another id than their student's are reported.
+ * A waiting sender gets no row.
  * Read next: ../../people/student-index.ts; canvas.ts, moodle.ts.
  */
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
@@ -11,6 +12,7 @@ import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
+import {isWaitingSender} from '../anonymous-view';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {isAddress} from '../../people/identity-keys';
@@ -24,7 +26,7 @@ import type {GradePart, ReportContext} from './report-maker';
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade,
   | 'submission' | 'student' | 'students' | 'handedInNothing' | 'missed' | 'excused'
-  | 'adjustments' | 'columns' | 'override' | 'quiz' | 'hunt'>;
+  | 'adjustments' | 'columns' | 'override' | 'quiz' | 'hunt' | 'isUnlisted' | 'isAnonymous'>;
 
 /** What a row says of its student. */
 export interface StudentRow {
@@ -58,9 +60,11 @@ interface Member<One extends HandedIn = HandedIn> {
 export function matchStudents<One extends HandedIn>(
   grades: readonly One[], rows: readonly StudentRow[], rowsOfDownload: RowsOfDownload,
 ): Matched<One> {
-  const members =
-    grades.flatMap(grade => membersOf(grade).map((student = {}) => ({grade, student})));
-  const findRows = rowSearch(members, rows, rowsOfDownload);
+  const all = grades.flatMap(grade => membersOf(grade).map((student = {}) => ({grade, student})));
+  const findRows = rowSearch(all, rows, rowsOfDownload);
+  const members = all.filter(({grade}) => !isWaitingSender(grade));
+  const ofWaiting = new Set(all.filter(one => isWaitingSender(one.grade) && !isIdle(one))
+    .flatMap(findRows).map(({row}) => row));
   const wanted = new Map<number, Member<One>[]>();
   const unmatched: string[] = [];
   for (const member of members.filter(member => !isIdle(member))) {
@@ -76,13 +80,14 @@ export function matchStudents<One extends HandedIn>(
   // A student without work or points gets only a row that no submission may belong to.
   const idle = members.filter(isIdle).toSorted((a, b) => Number(hasNews(a)) - Number(hasNews(b)));
   for (const member of idle) {
-    for (const {row} of findRows(member)) if (!wanted.has(row)) matched.set(row, member);
+    const free = findRows(member).filter(({row}) => !wanted.has(row) && !ofWaiting.has(row));
+    for (const {row} of free) matched.set(row, member);
   }
   const withNews = new Map([...matched].filter(([, member]) => hasNews(member)));
   return {
     grades: new Map([...matched].map(([row, {grade}]) => [row, grade])),
     unmatched: [...new Set(unmatched)],
-    withoutGrade: rows.filter(({row}) => !withNews.has(row)),
+    withoutGrade: rows.filter(({row}) => !withNews.has(row) && !ofWaiting.has(row)),
     doubtful: findDoubtfulRows(withNews, rows),
   };
 }

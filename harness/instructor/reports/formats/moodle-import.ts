@@ -4,7 +4,8 @@
  * Moodle gives no export for it, and takes every cell. So only a whole row can be left alone.
  * Promises: it has a row for each known student who has a grade, or had one in an earlier file. A
  * column stays once it was written, for as long as the policy counts it. A student who had a row
- * and is no longer in the class is named.
+ * and is no longer in the class is named. In a course, an anonymous lab has no column, because its
+ * empty cells would delete the grades from Moodle's worksheet.
  * Read next: cells.ts; moodle.ts, for the worksheet.
  */
 import {stringify} from 'csv-stringify/sync';
@@ -16,7 +17,7 @@ import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import {worthOf} from '../../points/policy';
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
-import {isAnonymous} from '../anonymous-view';
+import {ClassRows, isAnonymous} from '../anonymous-view';
 import {IN_TEXT, summarizeItems} from '../matters';
 import {decideCell} from './cells';
 import type {Decision} from './cells';
@@ -45,8 +46,9 @@ function isKnown(student: Student | undefined): student is Student {
   return student?.email !== undefined || student?.id !== undefined;
 }
 
-export function importFile(grades: readonly Grade[], context: ReportContext): string {
+export function importFile(all: readonly Grade[], context: ReportContext): string {
   const {tell} = context;
+  const grades = all.filter(({isUnlisted}) => !isUnlisted);
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
@@ -80,7 +82,10 @@ export function importFile(grades: readonly Grade[], context: ReportContext): st
       `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, {...gist, remedy});
   }
   rememberRows({imported, rows: sure!}, grades, context);
-  return importTable(sure!, graded, context);
+  const outsiders = new ClassRows(all.filter(({isUnlisted}) => isUnlisted));
+  const parts =
+    listParts(graded, context).filter(({lab}) => lab === undefined || !outsiders.hidesNames(lab));
+  return importTable({rows: sure!, parts}, graded, context);
 }
 
 /** Moodle finds a row's student by her e-mail or by her id. */
@@ -140,12 +145,12 @@ function listParts(graded: readonly Grade[], context: ReportContext): readonly T
 }
 
 function importTable(
-  rows: readonly Row[], graded: readonly Grade[], context: ReportContext,
+  {rows, parts}: {readonly rows: readonly Row[]; readonly parts: readonly TitledPart[]},
+  graded: readonly Grade[], context: ReportContext,
 ): string {
   const {memory} = context;
   const warn: ReportContext['tell'] = (line, gist) =>
     (context.warn ?? context.tell)(`moodle.csv: ${line}`, gist);
-  const parts = listParts(graded, context);
   warn(`fills in: ${listed(parts.map(({title}) => `"${title}"`))}`);
   const lacking =
     parts.filter(part => rows.some(({grade}) => surePoints(grade, part) === undefined));

@@ -8,7 +8,7 @@
 import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
-import {ClassRows} from '../anonymous-view';
+import {ClassRows, isUnmatched} from '../anonymous-view';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {
@@ -103,7 +103,10 @@ function filledIn(
 function listCandidates(
   grades: readonly Grade[], table: Table, {lab}: GradePart,
 ): readonly Grade[] {
-  return lab !== undefined && hidesNames(table) ? new ClassRows(grades).listRows([lab]) : grades;
+  if (lab === undefined) return grades;
+  const rows = new ClassRows(grades);
+  const isHidden = hidesNames(table);
+  return grades.filter(grade => !isHidden && !isUnmatched(grade) || rows.hasRow(grade, lab));
 }
 
 function raiseRefusals(

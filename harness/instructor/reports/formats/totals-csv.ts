@@ -10,6 +10,7 @@ import {counted} from '../../../world/text-layout';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
+import {isWaitingSender} from '../anonymous-view';
 import {refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {listStepSentences} from '../step-gains';
@@ -130,6 +131,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
   const {held, override, slips, maybeAlso} = grade;
   if (held !== undefined) return ['Held back.'];
   const notes = [
+    ...isWaitingSender(grade) ? ['Not in students.csv, and so in no gradebook.'] : [],
     ...describeMissingLabs(grade),
     ...refusalSentences(grade),
     ...listMissingFileSentences(grade.labs),

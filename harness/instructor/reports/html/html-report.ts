@@ -182,10 +182,12 @@ function* staffFiles(
   {entries, rows, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
 ): Generator<ReportFile> {
   const entriesBySection = groupedBy(entries, ({grade}) => sectionsOf(grade)[0] ?? '');
-  const ordered = [...entriesBySection.values()].flat();
+  const ordered = [...entriesBySection.values()].flat()
+    .sort((a, b) => Number(isAnonymous(a.grade)) - Number(isAnonymous(b.grade)));
   for (const [position, entry] of ordered.entries()) {
     const {grade, file, flags} = entry;
-    const [previous, next] = [ordered[position - 1], ordered[position + 1]];
+    const [previous, next] = [ordered[position - 1], ordered[position + 1]]
+      .map(other => (other?.grade.isAnonymous === grade.isAnonymous ? other : undefined));
     // Questions quote the code.
     const asked = isAnonymous(grade) ? undefined : context.questions?.get(grade.submission);
     const ofStaff = JSON.stringify([...[previous, entry, next].map(describeLink), asked, flags]);

@@ -5,6 +5,7 @@
  * nothing for them.
  * Read next: class-page.ts.
  */
+import {isWaitingSender} from '../../anonymous-view';
 import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
@@ -16,7 +17,7 @@ export interface Bar {
 
 /** Each member of a group counts, because even a comment may split the group's row. */
 export function listStudentGrades(grades: readonly Grade[]): readonly Grade[] {
-  return grades.flatMap(({students, ...grade}) =>
+  return grades.filter(grade => !isWaitingSender(grade)).flatMap(({students, ...grade}) =>
     students?.map(student => ({...grade, student})) ?? grade);
 }
 

@@ -8,6 +8,7 @@ import {gradedExtras} from '../../../points/extras';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime} from '../../../points/lateness';
 import {needsUnwrittenCode} from '../../../points/missing-files';
+import {isWaitingSender} from '../../anonymous-view';
 import {labState} from '../../lab-states';
 import {describeMissingFiles} from '../../missing-file-words';
 import {isNotCompiling} from '../../mistakes';
@@ -44,6 +45,7 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
       .map(flag => `${flagTitle(flag)}, marked by hand`),
     ...unwritten(labs).map(([number, words]) => prefix(number) + words),
     ...labs.flatMap(listStepSentences),
+    ...isWaitingSender(grade) ? ['not in students.csv, and so in no gradebook'] : [],
     ...grade.held === undefined ? [] : [`held back: ${brief(grade.held, 90)}`],
     ...grade.override === undefined ? [] : ['overridden by the instructor'],
     ...(grade.adjustments ?? []).filter(isMeant).map(({lab: number, points, reason}) =>

@@ -4,6 +4,7 @@
  * Read next: class-states.ts, which says who is in which state.
  */
 import {groupedBy} from '../../../../system/grouped-by';
+import {isWaitingSender} from '../../anonymous-view';
 import {countStudents} from '../../lab-states';
 import type {State} from './class-states';
 import {STATES, whereIn} from './class-states';
@@ -19,7 +20,7 @@ const NAMED_AT_MOST = 8;
 export function whoIsWhere(entries: readonly Entry[]): Content {
   const facts = TOLD.flatMap(state => {
     const groups = new Map<number | undefined, Entry[]>();
-    for (const entry of entries) {
+    for (const entry of entries.filter(({grade}) => !isWaitingSender(grade))) {
       // Who handed in nothing at all is missing in every lab, and told once.
       if (state === 'missing' && entry.grade.handedInNothing === true) continue;
       const where = whereIn(entry, state);

@@ -1,0 +1,162 @@
+/** Only the class list makes a student. Other senders wait, and anonymous ones claim nothing. */
+import {expect} from 'chai';
+import {strToU8, zipSync} from 'fflate';
+import fs from 'node:fs';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {textOf} from '../grade/reports/html/made-pages';
+import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
+import {ADJUSTMENT, expectSaved, TrialPage} from './trial-page';
+
+const CLASS = [0, 1, 2, 3, 4];
+const MOODLE = {platform: 'moodle', gradebook: undefined};
+const ADVICE = /\. Upload /;
+const onMoodle = (who: string): string => `${who}_assignsubmission_file`;
+
+describe('a sender', () => {
+  let trial: TrialCourse;
+  afterEach(() => trial.remove());
+
+  function begin(settings: object): void {
+    trial = new TrialCourse(settings);
+    trial.reports = ['html', 'csv'];
+    if (!('platform' in settings)) return;
+    const lines = CLASS.map(n => `${idOf(n)},${NAMES[n]},${emailOf(n)}\n`);
+    trial.write('course/students.csv', `id,name,email\n${lines.join('')}`);
+  }
+
+  function gradeClass(lab: number): Promise<string> {
+    for (const n of CLASS) trial.handIn(`lab${lab}/${idOf(n)}`, 9 - n);
+    return trial.grade(lab, `lab${lab}`);
+  }
+
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const readCounts = (): readonly string[] => status().split('\n\n').slice(0, 2);
+  const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
+  const readPage = (name: string): string => textOf(trial.read(`results/${name}.html`));
+  const adjust = (student: string, points: string): Promise<string> =>
+    printedBy(() => adjustPoints(trial.open(), {student, part: '1', points, reason: 'Oral check'}));
+  const totalOf = (id: string): number | undefined =>
+    pointsByStudent(currentGrades(trial.open())).find(({who}) => who.student?.id === id)?.total;
+
+  describe('whom the class list lacks', () => {
+    const NINA = 'Nina New,4200,s200,nina@school.example,Raft,,,,\r\n';
+
+    it('is graded and can be marked, but is in no count, and withholds the upload', async () => {
+      begin(MOODLE);
+      await gradeClass(1);
+      await gradeClass(2);
+      const before = [readCounts(), trial.read('results/moodle.csv')];
+      trial.handIn('s200', 1, {day: 1});
+      const printed = await trial.grade(1, 's200');
+      expect(printed).to.include('not in students.csv: s200').and.include('Lab 1: 5 graded.')
+        .and.not.match(ADVICE).and.not.include('New in the class').and.not.include('lab 2: none');
+      expect([readCounts(), trial.read('results/moodle.csv')]).to.deep.equal(before);
+      expect(readPage('report/lab-1')).to.include('of 5 students').and.include('median is 7 of')
+        .and.include('not in students.csv, and so in no gradebook');
+      expectSaved(new TrialPage(trial).set('s200', ADJUSTMENT, {value: '2', reason: 'Oral check'}));
+      await report();
+      expect(trial.read('results/totals.csv')).to.match(/^s200,.*Not in students\.csv/m);
+      expect(readPage('feedback/s200')).to.include('Oral check').and.not.include('Not handed in');
+    });
+
+    it('stops waiting when she enrols, and keeps her marks', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/s200', 4);
+      await gradeClass(1);
+      await adjust('s200', '+2');
+      fs.appendFileSync(`${trial.folder}/students.csv`, 's200,Nina New,nina@school.example\n');
+      expect(await report()).to.include('New in the class: Nina New').and.match(ADVICE);
+      expect(trial.read('results/moodle.csv')).to.include('s200,Nina New,6,6');
+      expect(status()).to.include('6 students');
+    });
+
+    it('stops withholding the upload once her work is withdrawn', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/notes', 4);
+      expect(await gradeClass(1)).not.to.match(ADVICE);
+      expect(await printedBy(() => withdrawHandIn(trial.open(), {student: 'notes', lab: '1'})))
+        .to.match(ADVICE);
+    });
+
+    it('gets no row in moodle.csv by a roster, even as a student\'s partner', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/otters', 8);
+      trial.handIn('lab1/stray', 8);
+      const roster = trial.write('roster.csv', 'file,id\notters,s100\notters,s200\ngone,s201\n');
+      for (const n of CLASS.slice(1)) trial.handIn(`lab1/${idOf(n)}`, 5);
+      await trial.grade(1, 'lab1', {roster});
+      expect(trial.read('results/moodle.csv').match(/s\d{3}/g)).to.have.members(CLASS.map(idOf));
+      expect(status()).to.include('5 students').and.not.include('moodle.csv');
+    });
+
+    it('gets no row in a gradebook that the platform has for her', async () => {
+      begin({gradebook: {file: 'export.csv', columns: {total: 'Raft'}}});
+      trial.write('course/export.csv', trial.read('students.csv') + NINA);
+      trial.handIn('lab1/s200', 4);
+      expect(await gradeClass(1)).not.to.include('no submission for');
+      expect(trial.read('results/canvas.csv')).to.include('s100').and.not.include('s200');
+    });
+
+    it('is a student if the class list is empty', async () => {
+      begin(MOODLE);
+      trial.write('course/students.csv', 'id,name,email\n');
+      await gradeClass(1);
+      expect(status()).to.include('5 students').and.not.include('not in students.csv');
+    });
+  });
+
+  describe('without a name', () => {
+    function writeWorksheet({hasNames = false} = {}): string {
+      const header = `Identifier,${hasNames ? 'Full name,Email address,' : ''}Status,Grade`;
+      const rows = CLASS.map(n => `Participant ${601 + n},` +
+        `${hasNames ? `${NAMES[n]},${emailOf(n)},` : ''}Submitted for grading,`);
+      return trial.write('worksheet.csv', [header, ...rows].join('\n'));
+    }
+
+    it('claims nothing about other labs, and the class page lists no student', async () => {
+      begin({...MOODLE, late: {penaltyPerDay: 0.1, daysFree: 3}});
+      await gradeClass(1);
+      for (const n of CLASS) trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2);
+      const printed = await trial.grade(2, 'hidden', {moodle: writeWorksheet()});
+      expect(printed).to.include('Nobody else\'s points moved').and.not.include('New in the class');
+      for (const folder of ['feedback', 'report/submissions']) {
+        const page = readPage(`${folder}/${onMoodle('Participant_601')}`);
+        expect(page).to.include('2 of 10').and.not.match(/of 20|lab 1|late days? left/i);
+        for (const name of NAMES) expect(page).not.to.include(name);
+      }
+      for (const name of NAMES) expect(readPage('report/lab-2')).not.to.include(name);
+      expect(trial.read('results/moodle-worksheet.csv')).to.match(/601,2\b.*605,6\b/s);
+      expect(trial.read('results/moodle.csv')).to.include('s104').and.not.include('Lab 2');
+    });
+
+    const REVEALS = {
+      Moodle: (n: number) => [`Participant_${601 + n}`, `${NAMES[n]}_${601 + n}`]
+        .map(who => [onMoodle(who), `${onMoodle(who)}/work.zip`] as const),
+      Canvas: (n: number) => [`anon_x${n}Yab`, `student_${4100 + n}`]
+        .map(who => [who, `${who}_${9000 + n}_work.zip`] as const),
+    };
+    const ZIP = zipSync({'skeleton/log.ts': strToU8('// 5')}, {mtime: '2020-11-01T12:00'});
+
+    for (const [platform, nameUploads] of Object.entries(REVEALS)) {
+      for (const [kind, bytes, total] of [['broken', 'no zip', 3], ['equal', ZIP, 8]] as const) {
+        it(`passes points on to her student on ${platform}, if two zips are ${kind}`, async () => {
+          begin({late: {}});
+          for (const [hidden, named] of [0, 1].map(nameUploads)) {
+            trial.write(`hidden/${hidden![1]}`, bytes);
+            trial.write(`named/${named![1]}`, bytes);
+          }
+          await trial.grade(1, 'hidden');
+          await adjust(nameUploads(1)[0]![0], '+3');
+          await trial.grade(1, 'named');
+          expect([totalOf('s100') ?? 0, totalOf('s101')]).to.deep.equal([total - 3, total]);
+          expect(status()).not.to.match(/reach nobody|anonymous/);
+        });
+      }
+    }
+  });
+});
