@@ -94,6 +94,10 @@ describe('somebody\'s own files', () => {
     git(top, 'clone', 'ours', 'theirs');
     writeFilesInto(top, [['class/newton/log.ts', 'export {};\n']]);
     run('grade', 'class', ...GRADING, '--out', 'theirs');
+    // A clone has no record, so it cannot tell whose CSV files these are.
+    expect(filesBelow(at('theirs/former')))
+      .to.deep.equal(['canvas', 'grades', 'totals'].map(name => `edited-1/${name}.csv`));
+    fs.rmSync(at('theirs/former'), {recursive: true});
     git(at('theirs'), 'checkout', 'HEAD', '--', 'canvas.csv');
     commitAll(at('theirs'));
     git(at('ours'), 'pull', '--ff-only', '../theirs');
