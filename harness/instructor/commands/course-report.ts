@@ -11,6 +11,7 @@ import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {labNamesIn} from '../handout/choice';
 import type {ClassGrades} from '../points/class-grades';
+import {acceptFileTimes} from '../points/file-times';
 import {listLatestLabs} from '../reports/lab-downloads';
 import {areReportsBehind, hasStamp} from '../reports/report-stamp';
 import {notesOnClass} from './course-notes';
@@ -42,11 +43,12 @@ export async function courseReportCommand(
 
 /** Returns the exit code. @throws WrongUse */
 export function reportCourse(course: CourseFolder, request: ReportRequest = {}): number {
-  const {anyway = false, fileTimes = false} = request;
-  const journal = new CourseJournal(course, {acceptsNewOwners: true, acceptsFileTimes: fileTimes});
+  const {anyway = false} = request;
+  const journal = new CourseJournal(course, {acceptsNewOwners: true});
   const labs = chooseLabs(request, journal);
   const asked = setUpLabReporting(course, request, labs);
-  const labsRequest = request.labs === undefined ? {} : {labs, reported: labs};
+  const named = request.labs === undefined ? undefined : labs;
+  const labsRequest = named === undefined ? {} : {labs, reported: labs};
   const reporting = {...asked, files: {...asked.files, labsRequest}};
   const change = new CourseChange(course, {journal, reporting});
   const {moodle} = reporting.files;
@@ -54,6 +56,7 @@ export function reportCourse(course: CourseFolder, request: ReportRequest = {}):
   if (!anyway && moodle !== undefined) refuseOtherAssignment(moodle, labs, journal.currentGrades());
   const hasNews = hasStamp(course.resultsFolder) &&
     areReportsBehind(course.resultsFolder, journal.recordedGrades());
+  if (request.fileTimes === true) change.record(acceptFileTimes(journal.currentGrades(), named));
   const grades = moodle === undefined
     ? change.record() : recordFreshWorksheet(moodle, labs, {course, change});
   const code = report(grades, change.reporting);

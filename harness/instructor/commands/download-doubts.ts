@@ -120,7 +120,9 @@ function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefine
 }
 
 /** After a lab's first grading, a download of latecomers is to be expected. */
-function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string | undefined {
+function allLate(lab: Lab, {arrivals, people, run}: Download): string | undefined {
+  const {policy, act} = run;
+  const goesByFiles = act?.type === 'grade' && act.acceptsFileTimes === true;
   const dueDates = dueDatesIn(policy, lab.number);
   if (dueDates.length === 0 || lateRuleInWords(policy.late).length === 0) return undefined;
   if (arrivals.length < CLASS_MIN || whoHandedIn(lab, people()).size > 0) return undefined;
@@ -129,7 +131,7 @@ function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string 
     if (stated === undefined && submission.isMarkedLate !== undefined) {
       return submission.isMarkedLate;
     }
-    const submittedMs = Date.parse(stated ?? taken.newestAt ?? '');
+    const submittedMs = Date.parse(stated ?? (goesByFiles ? taken.newestAt : undefined) ?? '');
     return dueDates.every(due => submittedMs > lastMomentMs(due, policy));
   };
   if (!arrivals.every(isLate)) return undefined;

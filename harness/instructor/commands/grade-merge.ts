@@ -12,7 +12,6 @@ import {studentsOf} from '../points/grade';
 import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
-import type {ClassGrades} from '../points/class-grades';
 import {findGradedRules, findTermJournal, isDefaultPolicy} from '../journal/graded-rules';
 import {hasGradingBeforeSchema8} from '../journal/former-rules';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
@@ -23,7 +22,7 @@ import type {PolicyFrom} from '../journal/last-policy';
 import {journalFilesOf, merge} from '../journal/merge';
 import type {Merged} from '../journal/merge';
 import {gatherInto} from '../journal/one-journal';
-import {describeSettled, listNewlyChargedLabs, refuseCharges} from '../points/new-late-rule';
+import {acceptFileTimes} from '../points/file-times';
 import {pointsByStudent} from '../points/point-changes';
 import {linesOfRoster} from '../people/roster-correction';
 import {tidy} from '../../report/look';
@@ -69,23 +68,20 @@ async function mergeAndLeave(
     : {policy: policyAsked(options.policy, termJournal), policyFile: options.policy};
   if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
   const labs = listCorrectedLabs(options);
-  const earlier = classGradesInFolder(outFolder);
-  const before = pointsByStudent(earlier);
+  const before = pointsByStudent(classGradesInFolder(outFolder));
   try {
     const first = merge(sources, {...asked, outFolder});
     const decided = asked ?? policyWithRulesOf(termJournal, first.run);
     const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
     const from = decided ?? edited ?? renewedPolicy(first.run);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
-    const charged = listLabsToCharge(earlier, first, from);
-    if (charged.length > 0 && options.fileTimes !== true) {
-      refuseCharges(merge(sources, {...from, outFolder}), charged, {names: listDated(lines), labs});
-    }
+    const accepting = options.fileTimes === true
+      ? acceptFileTimes(merge(sources, {...from, outFolder}), labs) : undefined;
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     for (const note of notesOnFolders(sources, first)) print(tidy(note, reporting.look));
-    keep(file, sources, {from, lines});
+    keep(file, sources, {from, lines: accepting === undefined ? lines : [...lines, accepting]});
     const {notes, missingShards} = first;
-    const isWhole = lines.length === 0 && from === asked &&
+    const isWhole = lines.length === 0 && from === asked && accepting === undefined &&
       !first.handIns.acts.some(({type}) => type === 'undo' || type === 'forget');
     const merged = isWhole ? first : {...merge([file], {...from, outFolder}), notes, missingShards};
     copyFindings(named.map(source => path.dirname(source)), outFolder, merged);
@@ -113,21 +109,6 @@ function listCorrectedLabs({lab, roster}: MergeCommandOptions): readonly number[
     throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
   }
   return lab && labsAsked(lab).map(({number}) => number);
-}
-
-/** Lateness may have been free in the folder's own results, or in a run that is merged in. */
-function listLabsToCharge(
-  earlier: ClassGrades | undefined, {handIns, run}: Merged, from: PolicyFrom | undefined,
-): readonly number[] {
-  const known = new Set(earlier?.journal?.runs.map(({at}) => at));
-  const added = handIns.runs.filter(({at}) => !known.has(at));
-  const settled = earlier === undefined ? added : [describeSettled(earlier), ...added];
-  return listNewlyChargedLabs(settled, handIns.acts, (from ?? run).policy);
-}
-
-/** Lists the submissions to which a corrected roster gives a time. */
-function listDated(lines: readonly JournalLine[]): ReadonlySet<string> {
-  return new Set(lines.flatMap(line => (line.kind === 'seen' ? line.submission : [])));
 }
 
 /**

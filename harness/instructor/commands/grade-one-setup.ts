@@ -81,7 +81,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const renamed = policyNames.rename(withOwnNames(asked, [submission]));
   const policy =
     withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
-  if (options.fileTimes !== true) refuseFileTimes([submission], labs, policy, {isAlone: true});
+  if (options.fileTimes !== true) refuseFileTimes(submission, labs, policy);
   const dates = labs.flatMap(({number: lab}) => {
     const dueAt = dueDateAlone(submission, lab, {labs, policy});
     return dueAt === undefined ? [] : [{lab, dueAt}];

@@ -25,7 +25,7 @@ const USUAL_WORDS: ProgressWords = {
   sandbox: sandboxLines,
   grade: (grade, hasRivals) => {
     const outOf = `of ${grade.pointsMost} points${knownIn(grade)}`;
-    if (!hasRivals) return `${grade.total} ${outOf}`;
+    if (!hasRivals && grade.awaitingTime === undefined) return `${grade.total} ${outOf}`;
     return `${grade.points} ${outOf} (before lateness and other submissions)`;
   },
 };

@@ -49,7 +49,6 @@ import {
   namedAs, naming, notesOnCopies, notesOnLostSettings, notesOnStudents, notesOnTimes, whoIsWho,
   withOwnNames, withWorksheet,
 } from '../people/who-is-who';
-import {refuseFileTimes} from './required-times';
 import type {TimeFlags} from './required-times';
 import {refuseResultsInClass} from './results-folder';
 import {sandboxAsked} from './sandbox-options';
@@ -131,7 +130,6 @@ export function setUp(
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
-  if (options.fileTimes !== true) refuseFileTimes(submissions, labs, policy);
   const listed = filter.filterList(inGradebooks);
   checkAgainstLists(download, listed, course);
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);

@@ -13,7 +13,6 @@ import {gradeClass} from '../grader/grade-class';
 import type {GradedClass} from '../grader/grade-class';
 import {makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {journalFile} from '../journal/journal';
-import {refuseNewLateRule} from '../points/new-late-rule';
 import {pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
 import {labsWorthPoints} from '../journal/run-line';
@@ -69,7 +68,7 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   if (isTour) print(...tourIntroduction(submissions.length, folderShown));
   else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
-  const before = shard === undefined ? readEarlierPoints(setup, options) : [];
+  const before = shard === undefined ? readEarlierPoints(setup) : [];
   if (options.dryRun === true) {
     await tellDryRun(setup);
     await leave(0);
@@ -96,20 +95,12 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   await leave(code);
 }
 
-/** Also prints what today's rules change in them. @throws WrongUse */
-function readEarlierPoints(setup: Setup, {fileTimes}: GradeOptions): readonly StudentPoints[] {
-  const {outFolder, isSample, look} = setup;
+/** Also prints what today's rules change in them. */
+function readEarlierPoints({outFolder, isSample, look}: Setup): readonly StudentPoints[] {
   const grades = classGradesInFolder(outFolder, {withSamples: isSample});
   if (isSample) return pointsByStudent(grades);
-  if (fileTimes !== true) checkEarlierTimes(setup, grades);
   print(...notesOnRules(outFolder, grades).map(note => tidy(note, look)));
   return pointsByStudent(grades);
-}
-
-/** The policy of a run also counts for the work that it does not grade. @throws WrongUse */
-export function checkEarlierTimes(setup: Setup, before: ClassGrades | undefined): void {
-  const redated = {names: gradedNames(setup), labs: labsWorthPoints(setup.run)};
-  refuseNewLateRule({resultsFolder: setup.outFolder, before, policy: setup.run.policy, redated});
 }
 
 function tellMoves(before: readonly StudentPoints[], classGrades: GradedClass, setup: Setup): void {

@@ -132,6 +132,7 @@ class WorksheetCheck {
   /** Moodle knows neither the course's grace, nor the dates that the course gives a student. */
   private isLateOnlyInMoodle({grade, entry}: GradedRow): boolean {
     if (entry.isLate !== true || this.isLate(grade)) return false;
+    if (grade.awaitingTime?.includes(this.lab)) return false;
     const own = this.findOwnDate(grade);
     const isMoodlesDate = own?.isFromMoodle === true && isSameMinute(own.dueAt, entry.dueAt ?? '');
     if (own !== undefined && !isMoodlesDate) return false;

@@ -1,14 +1,13 @@
 /**
- * Stops a run in which the dates of files could cost points, unless it has `--file-times`.
+ * Stops `grade-one` if the dates of files could cost points, unless it has `--file-times`.
  *
- * A student can set those dates, and a checkout or a copy changes them.
+ * A student can set those dates, and a checkout or a copy changes them. A platform shows the score
+ * at once, so `grade-one` has no cell that could wait for a time.
  * Read next: people/who-is-who.ts; docs/policy.md, "Hand-in times".
  */
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import type {Submission} from '../grader/intake/submission';
-import {hasMoodleName} from '../people/moodle-download';
-import {nameList} from '../people/name-list';
 import {submissionsWithoutTime} from '../people/who-is-who';
 import {lateRuleInWords} from '../points/late-rule';
 import {worthOf} from '../points/policy';
@@ -18,25 +17,16 @@ export interface TimeFlags {
   readonly fileTimes?: boolean;
 }
 
-/** @param isAlone is true for `grade-one`, which takes no worksheet. @throws WrongUse */
+/** @throws WrongUse */
 export function refuseFileTimes(
-  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy, {isAlone = false} = {},
+  submission: Submission, labs: readonly Lab[], policy: Policy,
 ): void {
-  if (lateRuleInWords(policy.late).length === 0) return;
-  const graded = labs.filter(lab => worthOf(policy, lab) > 0);
   // Canvas gives no time, but its own mark decides who is late.
-  const undated = submissionsWithoutTime(submissions, graded, policy)
-    .filter(({isMarkedLate}) => isMarkedLate === undefined);
-  if (undated.length === 0) return;
-  const names = undated.map(({name}) => name);
-  const sources = isAlone ? '--roster (submitted_at) or --metadata' : nameSources(names);
+  if (lateRuleInWords(policy.late).length === 0 || submission.isMarkedLate !== undefined) return;
+  const graded = labs.filter(lab => worthOf(policy, lab) > 0);
+  if (submissionsWithoutTime([submission], graded, policy).length === 0) return;
   throw new WrongUse('nothing was graded, because only the dates of their files say when these ' +
-    `were handed in: ${nameList(names)}. Give the times with ${sources}. To go by those dates, ` +
-    'which copying changes and students can set, add --file-times');
-}
-
-function nameSources(names: readonly string[]): string {
-  return hasMoodleName(names)
-    ? '--moodle, which takes Moodle\'s grading worksheet, or with --roster (submitted_at)'
-    : '--roster (submitted_at) or --moodle';
+    `were handed in: ${submission.name}. Give the times with --roster (submitted_at) or ` +
+    '--metadata. To go by those dates, which copying changes and students can set, add ' +
+    '--file-times');
 }

@@ -26,6 +26,7 @@ import {findGuessMatters} from './guess-matters';
 import {findLowScores} from './low-scores';
 import {findMoodleMatters} from './moodle-matters';
 import {findPunctualScores} from './punctual-scores';
+import {findUndatedWork} from './time-matters';
 
 export function findCommonMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
   return [
@@ -38,6 +39,7 @@ export function findCommonMatters(findings: Findings, grades: ClassGrades): read
 /** A grading prints these below its table. It has told of the others while it read the download. */
 export function findResultMatters(grades: ClassGrades): readonly Matter[] {
   return [
+    ...findUndatedWork(grades),
     ...findLateByFiles(grades),
     ...findCanvasExtensions(grades),
     ...findPunctualScores(grades),

@@ -15,7 +15,6 @@ import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {RUBRIC} from '../points/entries';
 import type {Grade} from '../points/grade';
-import {refuseNewLateRule} from '../points/new-late-rule';
 import type {Row} from '../people/people';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {RulesChange} from '../journal/former-rules';
@@ -47,8 +46,6 @@ interface JournalState {
 interface JournalOptions {
   /** If true, an edit of the teams may give graded work to other students. */
   readonly acceptsNewOwners?: boolean;
-  /** If true, a new late rule may charge graded work by the dates of its files. */
-  readonly acceptsFileTimes?: boolean;
   /** A new course takes over the results in this folder, so the earlier reports are there. */
   readonly takenOver?: string;
 }
@@ -131,10 +128,6 @@ export class CourseJournal {
         throw new WrongUse('the course\'s files have changed while this command ran: run it again');
       }
       if (changesClassList(edits, state)) this.gradesAfter(edits);
-      if (edits.length > 0 && this.options.acceptsFileTimes !== true) {
-        const {resultsFolder, policy} = this.course;
-        refuseNewLateRule({resultsFolder, policy, before: state.grades()});
-      }
       const ownerChanges = this.findOwnerChanges();
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
       const lists = ownerChanges.length === 0

@@ -55,6 +55,7 @@ export function cameIn(lab: number, handIns: readonly HandIn[]): Arrival {
   const graded = handIns.filter(({asked}) => asked.includes(lab));
   const time = timeWithoutList(
     graded.map(one => one.stated.isMarkedLate), handIns.map(({labFiles}) => labFiles[lab]));
+  if (time.isUndated) return {...time, gradedAt: earliest(handIns.flatMap(({at}) => at ?? []))};
   if (time.isTimeUnknown !== true) return time;
   return {...time, gradedAt: earliest(graded.flatMap(({at}) => at ?? []))};
 }

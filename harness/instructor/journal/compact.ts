@@ -50,11 +50,14 @@ export function compactJournal(file: string): Compacted {
   }
 }
 
-/** Runs that say who is in the class, and the run that was given the policy. */
+/** Runs that say who is in the class, and those that were given a policy that still counts. */
 export function runsThatStand({runs}: HandIns): readonly RunLine[] {
   const policy = policyThatStands(runs);
   const given = runs.findLast(run => hasSamePolicy(run, policy));
-  const telling = runsWithMembers(runs);
+  const older = runs.filter(({needsTimes}) => needsTimes !== true);
+  const olderPolicy = policyThatStands(older);
+  const givenBefore = older.findLast(run => hasSamePolicy(run, olderPolicy));
+  const telling = [givenBefore, ...runsWithMembers(runs)];
   return inTime(runs).filter(run => run === given || telling.includes(run));
 }
 

@@ -18,6 +18,8 @@ export interface HandInTime {
   readonly submittedAt?: string;
   /** True if only the files' own times say so. */
   readonly isByFileTimes?: boolean;
+  /** True if no platform and no list says when it came, or whether it was late. */
+  readonly isUndated?: true;
   /** True if `submittedAt` is the time on the student's clock, written as if it were UTC. */
   readonly isWallTime?: true;
   /** True if a platform says that it was late, and nobody says when it came. */
@@ -46,9 +48,11 @@ export function timeWithoutList(
   if (marks.includes(true)) return {isByFileTimes: false, isTimeUnknown: true};
   const [first] = files.filter(one => one?.writtenAt !== undefined)
     .sort((a, b) => Date.parse(a!.writtenAt!) - Date.parse(b!.writtenAt!));
-  if (first?.writtenAt === undefined) return {isByFileTimes: false};
+  if (first?.writtenAt === undefined) return {isByFileTimes: false, isUndated: true};
   const {writtenAt, isWallTime} = first;
-  return {submittedAt: writtenAt, isByFileTimes: true, ...isWallTime ? {isWallTime} : {}};
+  return {
+    submittedAt: writtenAt, isByFileTimes: true, isUndated: true, ...isWallTime && {isWallTime},
+  };
 }
 
 /** Gives the moment from which lateness is counted. */

@@ -8,6 +8,7 @@ import {definedFields} from '../../host/json';
 import {kitBuild} from '../../parts/build';
 import {isArchive, isForeignArchive} from '../grader/intake/open-file-tree';
 import type {Submission} from '../grader/intake/submission';
+import {listAcceptedLabs} from '../points/file-times';
 import {runDigestOf, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {isPlatformUpload} from '../reports/formats/feedback-zip';
@@ -80,8 +81,10 @@ export function listOf(
     ? undefined : {kind: 'people', schema: 4, at: new Date().toISOString(), members};
 }
 
-/** A roster, a new worksheet or a witness may change points, even if every submission is known. */
+/** A roster, a new worksheet, a witness or --file-times may change the points of known work. */
 export function bringsLists({missing, act, bringsWitness}: ClassOptions, {acts}: HandIns): boolean {
+  const accepted = listAcceptedLabs(acts);
+  if (act && listAcceptedLabs([act]).some(lab => !accepted.includes(lab))) return true;
   return missing !== undefined || bringsWitness === true || hasNewWorksheet(act, acts);
 }
 

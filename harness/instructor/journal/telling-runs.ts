@@ -7,8 +7,8 @@ import {definedFields} from '../../host/json';
 import type {Member, PeopleLine, RunLine} from './journal';
 
 /** The fields of a run's line about its policy. */
-export type PolicyLine =
-  Pick<RunLine, 'policy' | 'policyDigest' | 'policyFile' | 'policyAt' | 'formerRules'>;
+export type PolicyLine = Pick<RunLine,
+  'policy' | 'policyDigest' | 'policyFile' | 'policyAt' | 'formerRules' | 'needsTimes'>;
 
 /** The newest last; lines without a time as they were read. */
 export function inTime<Line extends RunLine | PeopleLine>(lines: readonly Line[]): readonly Line[] {

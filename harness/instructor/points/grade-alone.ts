@@ -11,6 +11,7 @@ import {listedSections} from '../people/listed-sections';
 import {NO_SECTION, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import {worthOfExtras} from './extras';
+import {listAcceptedLabs} from './file-times';
 import {roundPoints, studentsOf} from './grade';
 import type {Grade} from './grade';
 import type {Submission} from '../grader/intake/submission';
@@ -19,6 +20,7 @@ import type {Policy, StudentPolicy} from './policy';
 import {ExtraResults} from './extra-results';
 import {SubmissionEntries} from './named-entries';
 import {timeWithoutList} from '../journal/hand-in-times';
+import type {HandInTime} from '../journal/hand-in-times';
 import type {ActLine} from '../journal/acts';
 import type {Member} from '../journal/journal';
 import {worksheetIn} from '../journal/worksheets';
@@ -45,7 +47,7 @@ export function gradeAlone(
   submission: Submission,
   options: AloneOptions,
 ): Grade {
-  const {labs: asked, policy, dueFor, handInsOf} = options;
+  const {labs: asked, policy, dueFor, handInsOf, act} = options;
   const {entries, sectionsFor} = dueFor ?? dueRulesAlone(submission, policy);
   const {name, student, students, submittedAt, submittedAtByLab, excused = []} = submission;
   const {labs, labFiles, slips, slipCode: _code, typeErrorQuote, ...rest} = found;
@@ -53,14 +55,16 @@ export function gradeAlone(
   const settled = settle({
     entries: [...entries, {excused}, ...findWorksheetDates(submission, options)], sectionsFor,
     answers: new ExtraResults(policy, [named]).sharedBy(named), typeErrors: found.typeErrors,
+    // Without an act this is `grade-one`, which has stopped unless it may go by the files.
+    acceptsFileTimes: lab => act === undefined || listAcceptedLabs([act]).includes(lab),
     labs: labs.map(lab => {
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
-      const time = stated === undefined
+      const time: HandInTime = stated === undefined
         ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
       const {digest: files = found.digest, writtenAt} = labFiles[lab.lab] ?? {};
-      const dated = {files, writtenAt};
+      const when = {...time, ...time.isUndated && {gradedAt: act?.at}, dated: {files, writtenAt}};
       return handInsOf?.(lab) ??
-        [{found: lab, grading: {files: found.files}, ...time, dated, typeErrors: found.typeErrors}];
+        [{found: lab, grading: {files: found.files}, ...when, typeErrors: found.typeErrors}];
     }),
   }, policy);
   return {

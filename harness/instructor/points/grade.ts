@@ -14,6 +14,8 @@ import type {StepGain} from '../../scenario/points';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
 import type {LabAccount} from './lab-account';
+import type {LateHours} from './late-rule';
+import {isAwaitingTime} from './awaiting-time';
 import type {Reveal, Visibility} from './policy';
 
 /** Why a scenario did not pass. */
@@ -222,14 +224,6 @@ export interface Lateness {
   readonly timeZone?: string;
 }
 
-export interface LateHours {
-  /** Hours begun since the lab was due. */
-  readonly late: number;
-  readonly free: number;
-  /** The limit that the lab went over, if it did. */
-  readonly most?: number;
-}
-
 /** A date of the student's own, where it is not the one of the class. */
 export interface OwnDueDate {
   readonly lab: number;
@@ -346,6 +340,8 @@ export interface Grade {
   /** What type errors cost. */
   readonly typePenalty: number;
   readonly late: readonly Lateness[];
+  /** These labs are graded, but lack a hand-in time. Their points here are before lateness. */
+  readonly awaitingTime?: readonly number[];
   /** Days that the student may still be late without a penalty, if the policy gives any. */
   readonly daysLeft?: number;
   /** This replaces `daysLeft` in a course that counts lateness by the hour. */
@@ -401,13 +397,18 @@ export function studentsOf(
  * What a gradebook is told: the total, or the points of one lab less its lateness.
  *
  * Undefined says that the gradebook keeps what it has: nothing was graded, all was refused, the
- * grader failed, or the instructor holds the grade back. None of these is a 0.
+ * grader failed, a time is missing, or the instructor holds the grade back. None of these is a 0.
  */
 export function gradebookPoints(grade: Grade, lab?: number): number | undefined {
-  return grade.held === undefined ? settledPoints(grade, lab) : undefined;
+  return grade.held === undefined ? finalPoints(grade, lab) : undefined;
 }
 
 /** Points for the instructor, who also sees grades that are held back. */
+export function finalPoints(grade: Grade, lab?: number): number | undefined {
+  return isAwaitingTime(grade, lab) ? undefined : settledPoints(grade, lab);
+}
+
+/** Points for marking. Work that waits for its time counts as punctual here. */
 export function settledPoints(grade: Grade, lab?: number): number | undefined {
   const {labs, override, total, refused, missed = []} = grade;
   if (lab === undefined) {

@@ -27,7 +27,7 @@ export interface LabAccount {
 export type Standing =
   | 'only' | 'first of equals' | 'last' | 'last on time' | 'best without order' | 'best late'
   | 'forfeited' | 'replaced' | 'unordered' | 'beaten by late' | 'fewer points' | 'no gain'
-  | 'repeated' | 'withdrawn' | 'excused';
+  | 'repeated' | 'withdrawn' | 'excused' | 'best undated' | 'not better';
 
 export interface Attempt {
   /** ISO 8601, if it is known. */
@@ -35,6 +35,8 @@ export interface Attempt {
   readonly isByFileTimes?: boolean | undefined;
   /** True if Canvas marks it late and gives no time. */
   readonly isTimeUnknown?: boolean | undefined;
+  /** True if only a file's date could tell whether it was late, and that date does not count. */
+  readonly isLatenessUnknown?: true;
   readonly isCounted: boolean;
   /** True if it has no file of any lab of its assignment. */
   readonly isOfOtherLabs?: true | undefined;

@@ -32,6 +32,10 @@ export interface HandedIn extends HandInTime {
   readonly partnerDays?: number;
   /** True if it has no file of any lab of its assignment. */
   readonly isOfOtherLabs?: true;
+  /** True if its files' date helps to choose among the hand-ins, but makes nobody late. */
+  readonly hasNoDelay?: true;
+  /** True if it has no time, and was first graded after the deadline. */
+  readonly mayBeLate?: true;
 }
 
 interface Choice {
@@ -203,7 +207,7 @@ interface Payment {
 
 function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | undefined {
   const {grade, submittedAt, isByFileTimes = false, isTimeUnknown} = handedIn;
-  const days = daysLateOf(handedIn, policy);
+  const days = handedIn.hasNoDelay ? 0 : daysLateOf(handedIn, policy);
   const dueAt = policy.labs[grade.lab]?.due;
   if (days === 0 || dueAt === undefined || submittedAt === undefined) return undefined;
   const {timeZone} = policy;

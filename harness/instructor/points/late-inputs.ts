@@ -26,6 +26,7 @@ export function findLateInputs({grades, rowOf, run: {policy}}: ClassGrades): rea
   if (lateRuleInWords(policy.late).length === 0) return [];
   return grades.flatMap(grade => grade.labs
     .filter(lab => {
+      if (grade.awaitingTime?.includes(lab.lab)) return false;
       const changedAt = findLaterChange(lab, rowOf(grade)?.handIns ?? [], policy);
       return changedAt !== undefined && isLaterThanCharged(changedAt, lab.lab, grade, policy);
     })

@@ -21,6 +21,14 @@ export interface LateRule extends Required<Pick<LatePolicy, 'of' | 'spend'>> {
   shareAfter(units: number): number;
 }
 
+export interface LateHours {
+  /** Hours begun since the lab was due. */
+  readonly late: number;
+  readonly free: number;
+  /** The limit that the lab went over, if it did. */
+  readonly most?: number;
+}
+
 export function lateRuleFrom(late: LatePolicy): LateRule {
   const {hoursFree, penaltyPerHour, hoursMost, steps, of = 'worth', spend = 'in order'} = late;
   const inHours = [hoursFree, penaltyPerHour, hoursMost, ...steps?.map(({hours}) => hours) ?? []];

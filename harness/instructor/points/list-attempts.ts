@@ -91,10 +91,11 @@ function describeAttempt(handIn: HandedIn, choice: LabChoice): Attempt {
   const isCounted = counted !== undefined && isSameAttempt(handIn, counted);
   const late = isCounted ? choice.late : latenessIfCounted(handIn, spare, policy);
   const hasCostlyErrors = chargesTypeErrors(policy) && typeErrors.length > 0;
+  const isInDoubt = handIn.mayBeLate ?? (handIn.hasNoDelay && isHandInLate(handIn, policy));
   return {
     submittedAt: isTimeUnknown ? undefined : submittedAt,
     isByFileTimes, isTimeUnknown, isCounted,
-    ...isOfOtherLabs && {isOfOtherLabs},
+    ...isOfOtherLabs && {isOfOtherLabs}, ...isInDoubt && {isLatenessUnknown: true},
     standing: isCounted ? whyItCounts(choice) : whyItDoesNotCount(handIn, late, choice),
     ...late && {delay: {daysLate: late.daysLate, hoursLate: late.hours?.late}},
     result: {points: handIn.grade.points, late},
@@ -122,6 +123,7 @@ function whyItCounts({lab, counted, late, standing, candidates, policy}: LabChoi
   if (standing.length === 1) return 'only';
   if (candidates.length === 1) return 'first of equals';
   if (late !== undefined) return 'best late';
+  if (standing.some(one => one.hasNoDelay && isHandInLate(one, policy))) return 'best undated';
   const punctual = candidates.filter(handIn => !isHandInLate(handIn, policy));
   if (punctual.some(handIn => isUnordered(handIn, counted!))) return 'best without order';
   return policy.labs[lab]?.due === undefined ? 'last' : 'last on time';
@@ -136,8 +138,9 @@ function whyItDoesNotCount(
   const candidate = candidates.find(copy => isSameAttempt(handIn, copy));
   if (candidate === undefined) return 'repeated';
   if (late === undefined) {
+    if (isHandInLate(handIn, policy)) return 'not better';
     const last = lastPunctual(candidates, policy)!;
-    if (candidate === last) return 'beaten by late';
+    if (candidate === last) return counted.hasNoDelay ? 'not better' : 'beaten by late';
     const isLastOfItsKind = candidate === candidates.findLast(other =>
       !isHandInLate(other, policy) && !isUnordered(other, candidate));
     return isLastOfItsKind ? 'unordered' : 'replaced';

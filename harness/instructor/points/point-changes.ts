@@ -6,8 +6,9 @@
  * change if it comes from the lab's first grading.
  * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
+import {isAwaitingTime} from './awaiting-time';
 import {gradedExtras} from './extras';
-import {roundPoints, settledPoints, sumOf} from './grade';
+import {finalPoints, roundPoints, settledPoints, sumOf} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
 import type {ClassGrades} from './class-grades';
@@ -58,7 +59,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     const submissions = [...new Set([...names, ...handIns.map(({submission}) => submission)])];
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
-      cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
+      cells: cellsIn(grade), total: finalPoints(grade), isHeld: grade.held !== undefined,
       grade, source: classGrades, ids: person.ids,
     }));
   }) ?? [];
@@ -81,7 +82,8 @@ export function studentLabel(
 function cellsIn(grade: Grade): ReadonlyMap<string, number> {
   const labs = new Set([...grade.labs, ...grade.adjustments ?? []].map(({lab}) => lab));
   return new Map([
-    ...[...labs].map(lab => [`lab ${lab}`, settledPoints(grade, lab) ?? 0] as const),
+    ...[...labs].filter(lab => !isAwaitingTime(grade, lab))
+      .map(lab => [`lab ${lab}`, settledPoints(grade, lab) ?? 0] as const),
     ...gradedExtras(grade).map(({kind, points}) => [kind, points] as const),
   ]);
 }
@@ -155,7 +157,8 @@ export function changesIn({before, after, strictLabs}: StudentPair): readonly Po
     .filter(change => change.before !== change.after);
   const explained = changes.reduce((sum, one) => sum + (one.after ?? 0) - (one.before ?? 0), 0);
   const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
-  return rest === 0 ? changes
+  const isWaiting = [before, after].some(side => side && isAwaitingTime(side.grade));
+  return rest === 0 || isWaiting ? changes
     : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
 }
 

@@ -8,6 +8,7 @@ import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {definedFields} from '../../host/json';
 import type {LabFound} from '../grader/found';
 import {withSources} from './account-sources';
+import type {FileTimesTest} from './file-times';
 import {roundPoints} from './grade';
 import type {Grade} from './grade';
 import {listOwnSections} from './due-dates';
@@ -53,6 +54,7 @@ export interface Class {
   /** The time of the newest run. */
   readonly nowMs: number;
   readonly isCourse: boolean;
+  readonly acceptsFileTimes: FileTimesTest;
   /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
   readonly witnesses: Witnesses;
@@ -248,7 +250,7 @@ function settledFor(
   const withdrawnByLab = new Map(ofClass.map(({lab}) =>
     [lab, withdrawn.includes(lab) ? listWithdrawn(row, lab, of) : []]));
   const {accounts: ofAllLabs, ...settled} = settleWithAccounts({
-    ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm,
+    ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm, acceptsFileTimes: of.acceptsFileTimes,
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.of(row.team ?? row, row.students[0]),
     adjustments: entries.adjustmentsFor(row),

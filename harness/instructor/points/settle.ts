@@ -9,6 +9,7 @@
 import {definedFields} from '../../host/json';
 import {EXTRAS, gradedExtras} from './extras';
 import type {ExtraGrades, ExtraKind} from './extras';
+import type {FileTimesTest} from './file-times';
 import type {LabFound} from '../grader/found';
 import {pointsByHand, roundPoints, sumOf} from './grade';
 import type {Grade, LabGrade, OwnDueDate} from './grade';
@@ -20,13 +21,14 @@ import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
 import type {LabAccount} from './lab-account';
-import {countLateDays, withoutWrongUploads} from './late-days';
+import {countLateDays} from './late-days';
 import type {HandedIn, LateDays} from './late-days';
 import {listAttempts} from './list-attempts';
 import {joinRepeatedHandIns} from './repeated-hand-ins';
 import {sharedLabGrade} from './settled-labs';
 import {chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors} from './type-penalty';
 import type {ChargedChoice} from './type-penalty';
+import {awaitsTime, judgeUndated, withoutUndatedCopies} from './undated-work';
 
 /** One hand-in of a lab, with its test results. */
 export interface LabHandIn extends Omit<HandedIn, 'grade'> {
@@ -42,6 +44,8 @@ export interface Unsettled extends DueFor {
   readonly isCourse?: boolean;
   /** True for a sender whose other work is unknown. She lacks no exam, and has no days left. */
   readonly hasNoTerm?: boolean;
+  /** By default the dates of files count in no lab. */
+  readonly acceptsFileTimes?: FileTimesTest;
   /** The student's lines in the lists of an exam and a hunt. */
   readonly answers?: AnswersByKind;
   /** Points by hand, the oldest first. */
@@ -51,7 +55,7 @@ export interface Unsettled extends DueFor {
 export type Settled = Pick<Grade,
   'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
   'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments' |
-  'typeErrors'>;
+  'typeErrors' | 'awaitingTime'>;
 
 /** A grade, with the steps that led to it. */
 interface Settlement {
@@ -94,10 +98,13 @@ function withTimes(
   handIns: readonly LabHandIn[], unsettled: Unsettled,
   dates: {readonly policy: Policy; readonly own: readonly OwnDueDate[]},
 ): readonly HandedIn[] {
-  const timed = handIns.map(({found, ...when}) => ({
-    ...withMoment(when, found.lab, dates),
-    grade: sharedLabGrade(found, dates.policy, when.grading?.files),
-  }));
+  const {acceptsFileTimes = () => false} = unsettled;
+  const ownPolicy = withDueDates(dates.policy, dates.own);
+  const timed = handIns.map(({found, ...when}) => {
+    const grade = sharedLabGrade(found, dates.policy, when.grading?.files);
+    const handIn = {...withMoment(when, found.lab, dates), grade};
+    return judgeUndated(handIn, ownPolicy, acceptsFileTimes);
+  });
   return inOrderOfTime(timed, unsettled);
 }
 
@@ -110,7 +117,10 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
   const timed = labs
     .filter(([first]) => first !== undefined && !excused.includes(first.found.lab))
     .map(handIns => withTimes(handIns, unsettled, {policy, own}));
-  const graded = timed.map(handIns => joinRepeatedHandIns(withoutWrongUploads(handIns), ownPolicy));
+  const usable = timed.map(withoutUndatedCopies);
+  const awaitingTime =
+    usable.filter(handIns => awaitsTime(handIns, ownPolicy)).map(([first]) => first!.grade.lab);
+  const graded = usable.map(handIns => joinRepeatedHandIns(handIns, ownPolicy));
   const extras = {
     ...settleExtras(answers, policy, {hasNoTerm}),
     ...settleByHand(unsettled.adjustments ?? [], excused, policy),
@@ -128,7 +138,7 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
     ...extras, typeErrors, typePenalty, late,
-    ...hasNoTerm ? {} : timeLeft,
+    ...hasNoTerm ? {} : timeLeft, ...awaitingTime.length > 0 && {awaitingTime},
     ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
     total: override?.points ??
       Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),

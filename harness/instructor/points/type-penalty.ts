@@ -62,8 +62,8 @@ function listChoices(labs: Labs, {policy, choose}: Chooser): readonly ChargedCho
   const punctual = labs.flatMap(lab => lastPunctual(lab, policy) ?? []).sort(byArrival).at(-1);
   const isAfter = (handIn: HandedIn, other: HandedIn | undefined): boolean =>
     other === undefined || byArrival(handIn, other) > 0;
-  const canEarn = (handIn: HandedIn): boolean =>
-    choose([[handIn]]).late.some(({points}) => points < handIn.grade.points);
+  const canEarn = (handIn: HandedIn): boolean => isHandInLate(handIn, policy) &&
+    (choose([[handIn]]).late[0]?.points ?? 0) < handIn.grade.points;
   const late = labs.flat().filter(handIn => isAfter(handIn, punctual) && canEarn(handIn));
   return [punctual, ...late.sort(byArrival)].map(newest => {
     const allowed = labs.map(lab => {

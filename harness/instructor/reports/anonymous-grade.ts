@@ -55,7 +55,7 @@ export function anonymizeGrade(grade: StaffGrade): StaffGrade {
       'digest', 'handedInNothing', 'release', 'notGraded', 'missed', 'overdue', 'pending',
       'withdrawn', 'excused', 'points', 'pointsMost', 'quiz', 'hunt', 'columns', 'adjustments',
       'typePenalty', 'late', 'daysLeft', 'hoursLeft', 'ownDueDates', 'timeZone', 'held',
-      'override', 'total', 'times', 'isAnonymous', 'isUnlisted', 'unwitnessed',
+      'override', 'total', 'times', 'isAnonymous', 'isUnlisted', 'unwitnessed', 'awaitingTime',
     ]),
     labs: grade.labs.map(anonymizeLab),
     files: grade.files.map(anonymizeFile),
@@ -180,7 +180,7 @@ function numberMembers(account: StaffAccount): StaffAccount {
 function anonymizeAttempt(attempt: Attempt): Attempt {
   return pick(attempt, [
     'submittedAt', 'isByFileTimes', 'isTimeUnknown', 'isCounted', 'standing', 'delay', 'result',
-    'isOfOtherLabs', 'typeErrorCount', 'isChargedForTypes',
+    'isOfOtherLabs', 'typeErrorCount', 'isChargedForTypes', 'isLatenessUnknown',
   ]);
 }
 

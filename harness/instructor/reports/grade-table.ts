@@ -7,7 +7,7 @@
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
 import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../points/extras';
-import {pointsByHand, roundPoints, settledPoints, sumOf} from '../points/grade';
+import {finalPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade} from '../points/grade';
 import {TOTALS_FILE} from './formats/totals-csv';
 import {describeRefusals} from './lab-states';
@@ -38,7 +38,7 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
     grade.submission, ...labs.map(lab => showLab(grade, lab.number)),
     ...extras.map(({kind}) => String(grade[kind]?.points ?? NEVER)),
     ...columns.map(({name}) => String(columnPoints(grade, name) ?? NEVER)),
-    String(settledPoints(grade) ?? NEVER),
+    String(finalPoints(grade) ?? NEVER),
     ...isUnsafe ? [labsInWords(unsafeLabs(grade))] : [], noteOn(grade),
   ]);
   return [
@@ -76,7 +76,8 @@ function noteOn(grade: Grade): string {
   return cut(words, NOTE_WIDTH);
 }
 
-function latenessOf({late}: Grade): string {
+function latenessOf({late, awaitingTime}: Grade): string {
+  if (awaitingTime !== undefined) return `no hand-in time for ${labsInWords(awaitingTime)}`;
   const lost = roundPoints(sumOf(late, 'points'));
   return lost > 0 ? `late: -${lost}` : '';
 }

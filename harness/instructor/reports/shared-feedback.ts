@@ -34,6 +34,7 @@ export function findSharedPart(group: GroupUpload): SharedPart {
   const labs = commonLabs.flatMap(lab => findSharedResult(members, lab));
   const late = hasOutsider ? [] : shared(member => member.late);
   const isBeforeLateness = members.some(member =>
+    member.awaitingTime?.some(lab => commonLabs.includes(lab)) === true ||
     member.late.filter(({lab}) => commonLabs.includes(lab)).length > late.length);
   const students = members.flatMap(studentsOf);
   // A member without a grade has no marks to compare, so any mark may be personal.

@@ -147,14 +147,8 @@ describe('the checks of a course\'s grading', () => {
     });
   }
 
-  it('stop before the dates of files decide who is late, even with --anyway', async () => {
-    trial.reports = ALL_REPORTS;
-    handIn('it', ['s100'], {begun: [1], day: 20});
-    const before = courseFiles();
-    const said = await grade('1', 'it', {fileTimes: false, anyway: true}).catch(String);
-    expect(said).to.match(/^WrongUse: nothing was graded, .*: s100\. .* add --file-times$/);
-    expect(courseFiles()).to.deep.equal(before);
-    expect(await grade('1', 'it', {fileTimes: false, at: '2020-11-01 12:00'}))
-      .to.include('Lab 1: 1 graded');
+  it('let a class pass whose files only look late, because its points wait', async () => {
+    handIn('it', CLASS, {begun: [1], day: 20});
+    expect(await grade('1', 'it', {fileTimes: false})).to.include('wait for a hand-in time');
   });
 });

@@ -5,6 +5,7 @@
  * excuse. A cell that the file cannot put right is reported as differing.
  * Read next: upload.ts, which knows whose mark a cell has; canvas.ts; moodle.ts.
  */
+import {isAwaitingTime} from '../../points/awaiting-time';
 import type {Grade} from '../../points/grade';
 import {surePoints} from './match-students';
 import type {GradePart} from './report-maker';
@@ -39,7 +40,9 @@ export function decideCell({grade, part}: Place, known: KnownCell, importer: Imp
   const mayHaveOwnMark = exported === 'own mark' || mayHaveNewerMark;
   // A student who has left the class may still need her marks.
   if (grade === undefined) return {kind: 'left alone', differs: mayHaveOwnMark};
-  if (grade.held !== undefined) return {kind: 'left alone', differs: false};
+  if (grade.held !== undefined || waitsInCell(grade, part)) {
+    return {kind: 'left alone', differs: false};
+  }
   const points = surePoints(grade, part);
   if (points !== undefined) {
     if (exported === 'foreign excuse') return {kind: 'left alone', differs: true};
@@ -52,6 +55,10 @@ export function decideCell({grade, part}: Place, known: KnownCell, importer: Imp
   if (exported.startsWith('foreign')) return {kind: 'left alone', differs: true};
   if (mayHaveOwnMark && importer.canClear) return {kind: 'cleared'};
   return {kind: 'left alone', differs: mayHaveOwnMark};
+}
+
+export function waitsInCell(grade: Grade, {lab, extra, column}: GradePart): boolean {
+  return (extra ?? column) === undefined && isAwaitingTime(grade, lab);
 }
 
 export function isExcused({excused = []}: Grade, {lab}: GradePart): boolean {

@@ -7,6 +7,7 @@
  * Read next: docs/formats.md, for people; report-maker.ts, for what a format is.
  */
 import type {Grade} from '../../points/grade';
+import {isAwaitingTime} from '../../points/awaiting-time';
 import {AT_ONCE, feedbackOf, releasedOf, revealed} from '../feedback';
 import {canvas} from './canvas';
 import {classroomFailure, classroomHeld, classroomResult, stepOutput} from './classroom';
@@ -23,7 +24,7 @@ import type {ReportMaker} from './report-maker';
 /** For a class that was graded elsewhere than on Gradescope: results.json of each submission. */
 const gradescope = makerInTurn('gradescope', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
-  for (const grade of releasedOf(grades)) {
+  for (const grade of releasedOf(grades).filter(one => !isAwaitingTime(one))) {
     const make = (): string => jsonOf(gradescopeResults(revealed(wholeOf(grade, context))));
     const inputs = [grade, grade.policy];
     yield [`gradescope/${names.get(grade.submission)}.json`, {inputs, make}];

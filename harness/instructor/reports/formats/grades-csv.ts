@@ -7,8 +7,11 @@
  * Read next: totals-csv.ts, the short file of the same format; canvas.ts and moodle.ts.
  */
 import {stringify} from 'csv-stringify/sync';
+import {isAwaitingTime} from '../../points/awaiting-time';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
-import {earnedPoints, pointsByHand, roundPoints, settledPoints, sumOf} from '../../points/grade';
+import {
+  earnedPoints, finalPoints, pointsByHand, roundPoints, settledPoints, sumOf,
+} from '../../points/grade';
 import type {Grade, LabGrade, Student} from '../../points/grade';
 import {ClassRows} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
@@ -62,7 +65,7 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
     ...columnsOfClass(grades).map(({name, pointsMost}): Column =>
       [`${name} (of ${pointsMost})`, grade => columnPoints(grade, name)]),
     ...isAdjusted ? BY_HAND : [],
-    ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => settledPoints(grade, lab)]),
+    ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => finalPoints(grade, lab)]),
     ...grades.some(({refusals}) => refusals !== undefined) ? [REFUSALS] : [],
     ...grades.some(({comments}) => comments !== undefined) ? [COMMENTS] : [],
     ...grades.some(({sandbox}) => sandbox.wall !== undefined) ? WALL : [],
@@ -84,7 +87,7 @@ const RESULT: readonly Column[] = [
   ['type penalty', grade => grade.typePenalty],
   ['late penalty', grade => roundPoints(sumOf(grade.late, 'points'))],
   ['override', grade => grade.override?.points],
-  ['total', grade => (awaitsGrading(grade) ? '' : grade.total)],
+  ['total', grade => (awaitsGrading(grade) || isAwaitingTime(grade) ? '' : grade.total)],
   ['scenarios passed', grade => countVerdicts(grade, 'passed')],
   ['scenarios failed', grade => countVerdicts(grade, 'failed')],
   ['not written', grade => countVerdicts(grade, 'not written')],

@@ -10,7 +10,7 @@
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
-import {gradebookPoints} from '../../points/grade';
+import {gradebookPoints, settledPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import {isWaitingSender} from '../anonymous-view';
 import {IN_TEXT, summarizeItems} from '../matters';
@@ -146,7 +146,8 @@ export function surePoints(grade: Grade, {lab, extra, column}: GradePart): numbe
     const {points, answers} = grade[extra] ?? {};
     // Missing answers are 0 points only if no other submission may have them.
     const isSure = answers !== undefined || grade.maybeAlso === undefined;
-    return isSure && gradebookPoints(grade) !== undefined ? points : undefined;
+    const hasPoints = grade.held === undefined && settledPoints(grade) !== undefined;
+    return isSure && hasPoints ? points : undefined;
   }
   return lab === undefined && grade.maybeAlso !== undefined
     ? undefined : gradebookPoints(grade, lab);
@@ -276,7 +277,7 @@ export function tellKept(
   tellHeld(all, where, tell);
   const kept = all.filter(grade =>
     grade.held === undefined && grade.handedInNothing !== true &&
-    gradebookPoints(grade) === undefined);
+    settledPoints(grade) === undefined);
   if (kept.length === 0) return;
   tell(`${where}: left unchanged, because nothing was graded: ` + listed(kept.map(grade =>
     `${grade.submission}${grade.refused === undefined ? '' : ' (refused)'}`)));

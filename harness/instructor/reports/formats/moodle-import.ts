@@ -51,6 +51,8 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
   const grades = all.filter(({isUnlisted}) => !isUnlisted);
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
+  const waiting = grades.filter(({awaitingTime}) => awaitingTime).map(({submission}) => submission);
+  if (waiting.length > 0) tell(`moodle.csv: no row until each lab has a time: ${listed(waiting)}`);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
   const roster = unknown.some(isAnonymous) ? '' : ', or else a roster (--roster)';
   const remedy = hasMoodleName(unknown.map(({submission}) => submission))
@@ -68,7 +70,7 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
     hasWork(grade, lab) && mayBeOf(student, grade));
   const imported = context.memory?.listImported() ?? [];
   const wasImported = matchAnyOf(imported);
-  const rows = grades.filter(({maybeAlso}) => maybeAlso === undefined)
+  const rows = grades.filter(({maybeAlso, awaitingTime}) => !maybeAlso && !awaitingTime)
     .flatMap(grade => membersOf(grade).filter(isKnown)
       .map(student => ({grade, student, mayHaveNewerMark: wasImported(student)})))
     .filter(row => decide(row, {}).kind !== 'left alone');

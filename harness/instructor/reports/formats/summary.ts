@@ -7,6 +7,7 @@
 import {groupedBy} from '../../../system/grouped-by';
 import {alignColumns, counted} from '../../../world/text-layout';
 import {waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
+import {awaitedTimeSentences} from '../../points/awaiting-time';
 import {gradedExtras} from '../../points/extras';
 import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
@@ -152,7 +153,7 @@ function penalties(grade: Grade, {showsTotal}: SummaryOptions): readonly string[
   if (!showsTotal && lateLines.length > 0) {
     lateLines.push('The tests that are not shown yet may change what lateness costs.');
   }
-  const lines = [...lateLines, ...typePenaltyLines(grade)];
+  const lines = [...lateLines, ...awaitedTimeSentences(grade), ...typePenaltyLines(grade)];
   return lines.length === 0 ? [] : ['', ...lines];
 }
 

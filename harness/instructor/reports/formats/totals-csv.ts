@@ -7,6 +7,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
+import {awaitedTimeSentences} from '../../points/awaiting-time';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
@@ -53,8 +54,9 @@ export function totalsCsv(grades: readonly Grade[]): string {
   return stringify([header, ...rows]);
 }
 
+/** A total that waits for a time counts, so that the student's other labs are shown. */
 function hasTotal(grade: Grade): boolean {
-  return gradebookPoints(grade) !== undefined;
+  return grade.held === undefined && settledPoints(grade) !== undefined;
 }
 
 function listSummands(grades: readonly Grade[]): readonly Summand[] {
@@ -84,7 +86,7 @@ export function listCountingLabs(
 function listLabs(grades: readonly Grade[]): readonly Summand[] {
   return listCountingLabs(grades).map(([lab, graded]) => ({
     title: graded ? `lab ${lab} ${graded.name} (of ${graded.pointsMost})` : `lab ${lab}`,
-    pointsOf: grade => settledPoints(grade, lab),
+    pointsOf: grade => gradebookPoints(grade, lab),
   }));
 }
 
@@ -137,6 +139,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
     ...listMissingFileSentences(grade.labs),
     ...grade.labs.flatMap(listStepSentences),
     ...grade.late.map(describeLateness),
+    ...awaitedTimeSentences(grade),
     ...describeMissingLines(grade),
   ];
   if (grade.excused && hasTotal(grade)) notes.push(`The total is out of ${grade.pointsMost}.`);

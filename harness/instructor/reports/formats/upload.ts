@@ -11,7 +11,7 @@ import type {Table} from '../../people/lists/table';
 import type {Grade} from '../../points/grade';
 import {summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
-import {decideCell} from './cells';
+import {decideCell, waitsInCell} from './cells';
 import type {Decision, Importer, KnownCell} from './cells';
 import {listed} from './match-students';
 import type {Matched, StudentRow} from './match-students';
@@ -66,6 +66,8 @@ export class Upload {
   private readonly partsByColumn = new Map<number, string>();
   private readonly filled = new Map<StudentRow, Set<number>>();
   private readonly replaced: MatterItem[] = [];
+  /** These wait for a hand-in time, and the platform may have the kit's earlier mark in them. */
+  private readonly waiting: CellPlace[] = [];
 
   constructor(
     private readonly table: Table, private readonly form: UploadForm,
@@ -78,6 +80,9 @@ export class Upload {
       exported: this.classifyMark(place, mark),
       mayHaveNewerMark: this.mayHaveNewerMark(place),
     };
+    if (known.mayHaveNewerMark && place.grade && waitsInCell(place.grade, place.part)) {
+      this.waiting.push(place);
+    }
     return {...place, mark, known, decision: decideCell(place, known, this.form.importer)};
   }
 
@@ -130,6 +135,7 @@ export class Upload {
   write(students: readonly StudentRow[], titles: readonly string[]): Buffer {
     const {table, partsByColumn, filled} = this;
     const parts = [...partsByColumn];
+    this.leaveOutWaitingRows();
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
       'before you upload', this.replaced, {
@@ -146,6 +152,15 @@ export class Upload {
     }
     return table.writeColumns(
       new Set([...titles.map(title => table.columnOf(title)), ...partsByColumn.keys()]));
+  }
+
+  /** Such a row would repeat the export in the cell that waits, and so undo an earlier upload. */
+  private leaveOutWaitingRows(): void {
+    const students = this.waiting
+      .filter(({student, column}) => this.filled.has(student) && this.partsByColumn.has(column))
+      .map(({student}) => student);
+    for (const student of students) this.filled.delete(student);
+    this.warnOf('no row until each lab has a time', [...new Set(students)].map(({shown}) => shown));
   }
 
   private classifyMark(place: CellPlace, mark: string): KnownCell['exported'] {

@@ -1,4 +1,4 @@
-/** A run without `--file-times` stops only if the dates of files could cost points. */
+/** Without `--file-times`, `grade-one` stops only if the dates of files could cost points. */
 import {expect} from 'chai';
 import {refuseFileTimes} from '../../../../harness/instructor/commands/required-times';
 import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
@@ -35,7 +35,7 @@ describe('the check of hand-in times', () => {
   for (const {because, stops, facts, policy} of CASES) {
     it(`${stops ? 'stops a run' : 'lets a run go on'} if ${because}`, () => {
       const ada = {name: 'ada', path: 'ada', ...facts};
-      const check = (): void => refuseFileTimes([ada], [findLab('1')], {...POLICY, ...policy});
+      const check = (): void => refuseFileTimes(ada, [findLab('1')], {...POLICY, ...policy});
       if (stops) expect(check).to.throw(/: ada\. Give the times .* add --file-times$/);
       else expect(check).to.not.throw();
     });

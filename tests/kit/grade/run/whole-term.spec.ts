@@ -68,7 +68,7 @@ describe('a whole term', () => {
 
   async function grade(name: keyof typeof ASSIGNMENTS, day: string, more: {
     readonly into?: string; readonly roster?: string; readonly again?: string;
-    readonly policy?: Policy; readonly gradebooks?: Gradebooks;
+    readonly policy?: Policy; readonly gradebooks?: Gradebooks; readonly fileTimes?: boolean;
   } = {}): Promise<void> {
     const {into = 'results', roster, policy = policyWith(), ...rest} = more;
     await gradeDownload({
@@ -131,7 +131,7 @@ describe('a whole term', () => {
     await grade('lab 4', '12-01', {into: 'of-lee', roster: 'class.csv'});
     mergeInto('results', ['of-kim', 'of-lee']);
     await grade('lab 2 again', '12-02', {into: 'of-kim'});
-    await grade('lab 5', '12-14', {roster: 'teams.csv', policy});
+    await grade('lab 5', '12-14', {roster: 'teams.csv', policy, fileTimes: true});
     await grade('lab 3', '12-15', {roster: 'class.csv', again: 'submission_7101', policy});
     mergeInto('results', ['of-kim']);
     expect(results()).to.deep.equal(Object.fromEntries(CLASS.map(student =>

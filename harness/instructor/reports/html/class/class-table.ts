@@ -5,8 +5,9 @@
  * never graded is a dash, and no 0.
  * Read next: row-notes.ts; filter-script.ts, which sorts and filters the rows.
  */
+import {isAwaitingTime} from '../../../points/awaiting-time';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../points/extras';
-import {earnedPoints, settledPoints} from '../../../points/grade';
+import {earnedPoints, finalPoints} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
 import {isWaitingSender} from '../../anonymous-view';
 import {countStudents, labState} from '../../lab-states';
@@ -34,6 +35,8 @@ interface PointsColumn {
   readonly most: number | undefined;
   /** A cell without points names the student's state in this lab. */
   readonly lab?: number;
+  /** True if the cell is empty because a hand-in time is missing. */
+  waits?(grade: Grade): boolean;
   points(grade: Grade): number | undefined;
 }
 
@@ -78,7 +81,8 @@ function columnsOfTerm({labs, entries}: ClassView): readonly PointsColumn[] {
   const total: PointsColumn = {
     heading: 'Total',
     most: totalsOf(grades).most || undefined,
-    points: grade => settledPoints(grade),
+    points: grade => finalPoints(grade),
+    waits: grade => isAwaitingTime(grade),
   };
   const ofLabs = labs.map(viewed => labColumn(shortLabName(viewed), viewed));
   return [total, ...ofLabs, ...furtherColumns(grades)];
@@ -88,7 +92,10 @@ function columnsOfTerm({labs, entries}: ClassView): readonly PointsColumn[] {
 function columnsOfLab({labs, entries}: ClassView, lab: number): readonly PointsColumn[] {
   const grades = entries.map(({grade}) => grade);
   const earned = labColumn('Points', labs.find(viewed => viewed.lab === lab)!);
-  const final = {...earned, heading: 'Final', points: (grade: Grade) => settledPoints(grade, lab)};
+  const final: PointsColumn = {
+    ...earned, heading: 'Final',
+    points: grade => finalPoints(grade, lab), waits: grade => isAwaitingTime(grade, lab),
+  };
   const hasMoved = grades.some(grade => earned.points(grade) !== final.points(grade));
   return [earned, ...hasMoved ? [final] : [], ...furtherColumns(grades)];
 }
@@ -117,6 +124,7 @@ function pointsMarks(grade: Grade, columns: readonly PointsColumn[]): string {
 function pointsCell(grade: Grade, column: PointsColumn): Content {
   const points = column.points(grade);
   if (points === undefined) {
+    if (column.waits?.(grade)) return html`<td class="number quiet">no time</td>`;
     const state = column.lab === undefined ? undefined : labState(grade, column.lab);
     if (state !== 'excused' && state !== 'refused') return NOT_GRADED;
     return html`<td class="number quiet">${state}</td>`;

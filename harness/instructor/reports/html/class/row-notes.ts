@@ -86,6 +86,7 @@ function findTeamName(grade: Grade): readonly string[] {
 export function timeliness(grade: Grade, lab: number): string {
   const state = labState(grade, lab);
   if (state !== 'graded') return state === 'handed in nothing' ? 'nothing' : state;
+  if (grade.awaitingTime?.includes(lab)) return 'no time';
   const late = grade.late.find(lateness => lateness.lab === lab);
   if (late === undefined) return 'not late';
   if (late.isTimeUnknown === true) return 'late, time unknown';
@@ -101,6 +102,7 @@ function notesOnTerm(grade: Grade): readonly string[] {
   for (const {lab, safetyBroken} of grade.labs) {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }
+  for (const lab of grade.awaitingTime ?? []) notes.push(`Lab ${lab} waits for a hand-in time`);
   if (lateLoss > 0) notes.push(`late: −${pointsText(lateLoss)}`);
   for (const {lab, isForfeited} of grade.late) {
     if (isForfeited === true) notes.push(`Lab ${lab} earns nothing, which saves its ${unit}s`);

@@ -23,6 +23,8 @@ const REASONS: Readonly<Record<Standing, string>> = {
   'last on time': 'The last attempt on time counts, unless a late one raises the total.',
   'best without order': 'Only some attempts have a time, so the better of the last ones counts.',
   'best late': 'No other attempt gives a higher total, even after lateness.',
+  'best undated': 'No other attempt that can count has more points.',
+  'not better': 'The attempt that counts has at least as many points.',
   'forfeited': 'No attempt was on time, and none raises the total.',
   'replaced': 'A later attempt that was not late replaced it, whatever the points.',
   'unordered': 'Only some attempts have a time, so the better of the last ones counts.',
@@ -104,7 +106,7 @@ function timeInWords(attempt: Attempt, clock: LabClock): string {
 
 function delayInWords(attempt: Attempt, {dueAt}: LabClock): string {
   const {delay, result, submittedAt, isCounted} = attempt;
-  if (dueAt === undefined) return '';
+  if (dueAt === undefined || attempt.isLatenessUnknown) return '';
   if (delay === undefined) return submittedAt === undefined ? 'It counts as on time.' : 'On time.';
   const {daysLate, hoursLate} = delay;
   const unit = hoursLate === undefined ? 'day' : 'hour';

@@ -8,6 +8,7 @@
 import {replayCommandFor} from '../../../../scenario/token';
 import type {AskedAbout} from '../../../exams/ask-submission';
 import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
+import {awaitedTimeSentences} from '../../../points/awaiting-time';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {describeUnseenTests, feedbackOf} from '../../feedback';
@@ -163,6 +164,7 @@ function neighbourLink(entry: Entry | undefined, side: 'previous' | 'next'): Con
 function listNotices(grade: Grade, flags: readonly Flag[]): readonly Content[] {
   const notices: Content[] =
     refusalSentences(grade).map(refusal => html`<li class="refused">⊘ ${brief(refusal, 600)}</li>`);
+  notices.push(...awaitedTimeSentences(grade).map(sentence => html`<li>${sentence}</li>`));
   if (grade.held !== undefined) {
     notices.push(html`<li><b>Held back:</b> ${brief(grade.held, 600)}
 <span class="quiet">No gradebook has this grade, and its student has no page.</span></li>`);

@@ -1,0 +1,42 @@
+/**
+ * Lists the work whose points wait for a hand-in time, and says how to give one.
+ *
+ * Read next: points/undated-work.ts; result-matters.ts, which collects all matters.
+ */
+import {groupedBy} from '../../system/grouped-by';
+import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
+import type {ClassGrades} from '../points/class-grades';
+import {canConfirm} from '../points/confirmations';
+import {coveredTime} from '../points/lateness';
+import type {Matter} from '../reports/formats/report-maker';
+import {IN_TEXT, listingMatter} from '../reports/matters';
+
+export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
+  const waiting = grades.grades.flatMap(grade =>
+    (grade.awaitingTime ?? []).map(lab => ({grade, lab})));
+  const byLab = groupedBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
+  return [...byLab].flatMap(([lab, own]) => {
+    const items = own.map(({grade: {submission, late}}) => {
+      // The lab may turn out to need the free days that another lab has used.
+      const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
+      return {submission, labs: [lab, ...rivals]};
+    });
+    const names = own.flatMap(({grade}) => grades.namesOf(grade));
+    const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${
+      adviseOnTimes(lab, names, grades)}. Waiting`;
+    return listingMatter(what, items,
+      ['submission waits for its time', 'submissions wait for their times'], IN_TEXT);
+  });
+}
+
+function adviseOnTimes(lab: number, names: readonly string[], grades: ClassGrades): string {
+  const isCourse = canConfirm(grades);
+  const sources = [
+    ...hasMoodleName(names) ? [GIVE_WORKSHEET] : [],
+    '--roster (columns file and submitted_at)',
+    ...isCourse ? ['--at for one student\'s work'] : [],
+  ];
+  const accept = isCourse ? `run course report ${lab}` : 'add';
+  return `Grade the same files again, and give ${sources.join(', or ')}. To go by the dates of ` +
+    `the files, which copying changes and students can set, ${accept} --file-times`;
+}

@@ -1,0 +1,47 @@
+/**
+ * Decides what becomes of a hand-in for which no platform and no list has a time.
+ *
+ * Promises: pure. A file's date makes nobody late unless staff have accepted it, but it still puts
+ * a student's uploads in order. Files that were graded before her deadline are punctual. Under a
+ * late rule, a lab waits if the time of other undated work can change its points.
+ * Read next: file-times.ts; settle.ts; commands/time-matters.ts, which lists the labs that wait.
+ */
+import type {FileTimesTest} from './file-times';
+import {isHandInLate, lastPunctual, withoutWrongUploads} from './late-days';
+import type {HandedIn} from './late-days';
+import {lateRuleInWords} from './late-rule';
+import type {Policy} from './policy';
+
+/** @param policy has the student's own due dates. */
+export function judgeUndated(
+  handIn: HandedIn, policy: Policy, acceptsFileTimes: FileTimesTest,
+): HandedIn {
+  const {isUndated, gradedAt, grade} = handIn;
+  if (isUndated !== true || policy.labs[grade.lab]?.due === undefined) return handIn;
+  if (lateRuleInWords(policy.late).length === 0) return {...handIn, hasNoDelay: true};
+  if (acceptsFileTimes(grade.lab, gradedAt)) return handIn;
+  const {submittedAt: _date, ...timeless} = handIn;
+  if (gradedAt === undefined || isHandInLate({grade, submittedAt: gradedAt}, policy)) {
+    return {...timeless, mayBeLate: true};
+  }
+  return isHandInLate(handIn, policy) ? timeless : handIn;
+}
+
+/** Lists the hand-ins of a lab that can count. A copy without a time must not beat its original. */
+export function withoutUndatedCopies(handIns: readonly HandedIn[]): readonly HandedIn[] {
+  const isCopy = ({mayBeLate, dated, grade}: HandedIn): boolean => mayBeLate === true &&
+    dated !== undefined && handIns.some(other => other.mayBeLate !== true &&
+      other.dated?.files === dated.files && other.grade.points === grade.points);
+  return withoutWrongUploads(handIns).filter(handIn => !isCopy(handIn));
+}
+
+/** @param handIns are those of one lab that can count, in order of time. */
+export function awaitsTime(handIns: readonly HandedIn[], policy: Policy): boolean {
+  const undated = handIns.filter(({mayBeLate}) => mayBeLate);
+  if (undated.length === 0) return false;
+  const punctualPoints = (some: readonly HandedIn[]): number =>
+    lastPunctual(some, policy)?.grade.points ?? 0;
+  const surePoints = punctualPoints(handIns.filter(({mayBeLate}) => !mayBeLate));
+  return punctualPoints(handIns) !== surePoints ||
+    undated.some(({grade}) => grade.points > surePoints);
+}
