@@ -7,6 +7,7 @@
  * joins or leaves the list.
  * Read next: result-matters.ts; course-confirm.ts; points/marked-by-hand.ts.
  */
+import {MISSING_FILE} from '../../scenario/fault-watch';
 import {roundPoints} from '../../scenario/points';
 import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from '../points/class-grades';
@@ -14,7 +15,6 @@ import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import {sumOf} from '../points/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import {findMarkedLabs} from '../points/marked-by-hand';
-import {needsMissingFile} from '../points/missing-files';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, findTeam, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
@@ -62,9 +62,9 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
   const {lab, checksum = submission} = graded;
   const parts = describeLowParts(graded);
   if (parts.length === 0) return [];
-  const missing = describeMissingFiles(graded);
-  const lacksFile = missing.length > 0 || graded.scenarios.some(needsMissingFile);
-  const facts = [...parts, ...missing].join(', ');
+  const lacksFile = parts.some(({tests}) => tests.some(test => test.rule === MISSING_FILE));
+  const missing = lacksFile ? describeMissingFiles(graded) : [];
+  const facts = [...parts.map(({text}) => text), ...missing].join(', ');
   const item = {submission, labs: [lab], shown: `${submission} (${facts})`};
   const isMarked = findMarkedLabs(grades, grade).includes(lab);
   // The doubt names no people, so that a new id or a new partner does not bring it back.
@@ -80,8 +80,13 @@ function wasEverConfirmed(code: string, grade: Grade, grades: ClassGrades): bool
   return entries.some(({history}) => history.some(({text}) => text.includes(code)));
 }
 
-/** Returns texts such as '0.74 of 10' and '7b: 1.2 of 7'. They have the points before the cap. */
-function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly string[] {
+interface LowPart {
+  /** '0.74 of 10' or '7b: 1.2 of 7'. It has the points before the cap. */
+  readonly text: string;
+  readonly tests: readonly ScenarioGrade[];
+}
+
+function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly LowPart[] {
   return [...groupedBy(scenarios, ({part}) => part)].flatMap(([part, tests]) => {
     const hasStepPoints = tests.some(({step}) => step !== undefined);
     if (!hasStepPoints || !tests.every(hasJudgedWrittenCode)) return [];
@@ -91,7 +96,7 @@ function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly 
     const most = roundPoints(sumOf(tests, 'pointsMost'));
     if (2 * earned >= most) return [];
     const place = part === undefined ? '' : `${lab}${part}: `;
-    return [`${place}${earned} of ${most}`];
+    return [{text: `${place}${earned} of ${most}`, tests}];
   });
 }
 

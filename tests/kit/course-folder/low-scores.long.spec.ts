@@ -9,7 +9,7 @@ import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {Taken} from '../../../harness/instructor/grader/intake/submission';
-import {UNREADABLE} from '../../../harness/scenario/fault-watch';
+import {MISSING_FILE, UNREADABLE} from '../../../harness/scenario/fault-watch';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab, foundScenario} from '../grade/run/made-grades';
 import {fakePool, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
@@ -19,6 +19,7 @@ const RESULTS: Readonly<Record<string, Partial<ScenarioFound>>> = {
   '+': {verdict: 'passed'},
   '-': {verdict: 'failed', cause: 'rule', reason: 'It is stuck.'},
   't': {verdict: 'not written'},
+  'm': {verdict: 'failed', cause: 'fault', rule: MISSING_FILE},
   '!': {verdict: 'failed', cause: 'fault', rule: UNREADABLE, reason: 'It has no end.'},
 };
 const SLIP = '+---------';
@@ -86,6 +87,14 @@ describe('a written lab that earns less than half', () => {
     await confirm();
     expect(trial.read('results/report/lab-3.html')).to.not.include('less than half');
     expect(trial.read('results/feedback/s100.html')).to.not.match(/less than half|checked \w{6}/);
+  });
+
+  it('is listed apart if its upload lacks a file', async () => {
+    await grade(3, {s100: SLIP, s101: 'mmmmmmmmmm'});
+    const [slip, missing] = listItems();
+    expect(slip).to.include('compile').and.not.include('s101');
+    expect(missing).to.match(/s101 \(0 of 10, the upload lacks .*\.ts\)/)
+      .and.not.include('compile');
   });
 
   it('has one item per lab with step points, names the part, and allows the upload', async () => {
