@@ -94,7 +94,7 @@ export class People {
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.teams =
       new DeclaredTeams(classListsIn(handIns.runs), (member, list) => this.behind(member, list));
-    this.revealed = new RevealedUploads(this.sightings.parts, handIns.runs, this.anonymity);
+    this.revealed = new RevealedUploads(this.sightings.parts, handIns, this.anonymity);
     this.parts = this.sightings.parts.filter(part => !this.revealed.isReplaced(part))
       .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
@@ -207,12 +207,10 @@ export class People {
 
   /** Finds the students of a pseudonym that is gone: by its files, or else by its number. */
   private findAuthors(submission: string, checksum: string | undefined): readonly Person[] {
-    const hidden = this.revealed.listHidden(submission);
-    const digest = hidden.findLast(({refused}) => refused === undefined)?.digest;
-    const files = checksum ?? (digest && checksumOf(digest));
-    const byFiles = files === undefined ? [] : this.findRevealed(files);
+    const byFiles = checksum === undefined ? [] : this.findRevealed(checksum);
     if (byFiles.length > 0) return byFiles;
-    const named = hidden.flatMap(handIn => this.revealed.findByNumber(handIn));
+    const named = this.revealed.listHidden(submission)
+      .flatMap(handIn => this.revealed.findByNumber(handIn));
     return findOnlyTeam(named.map(handIn => this.ownersOf(handIn)));
   }
 

@@ -7,8 +7,7 @@
  */
 import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
-import type {HandIn} from '../journal/hand-ins';
-import type {RunLine} from '../journal/journal';
+import type {HandIn, HandIns} from '../journal/hand-ins';
 import type {Anonymity} from './anonymity';
 import {platformNameIn} from './identity-keys';
 import type {OwnedPart} from './sightings';
@@ -16,19 +15,26 @@ import type {OwnedPart} from './sightings';
 /** Both find the file's number and name: 'anon_x9Yab_9001_log.ts', 'leekim_4102_9001_log.ts'. */
 const HIDDEN_FILE = /^(?:LATE_)?anon_[A-Za-z0-9]+_(\d+_.+)$/s;
 const NAMED_FILE = /_\d{3,}_(\d+_.+)$/s;
+/** After an older grading, staff were told to enter such marks again, so they must not follow. */
+const NUMBERS_SCHEMA = 12;
 
 export class RevealedUploads {
   private readonly hiddenByName: ReadonlyMap<string, readonly HandIn[]>;
   private readonly named: readonly HandIn[];
   private readonly membersByName = computedOnce(() =>
-    groupedBy(this.runs.flatMap(({members}) => members), ({name}) => name));
+    groupedBy(this.journal.runs.flatMap(({members}) => members), ({name}) => name));
   private readonly namedByteKeys = computedOnce(() => new Set(this.named.flatMap(listByteKeys)));
-  private readonly namedByNumber = computedOnce(() => groupedBy(
-    this.named.flatMap(handIn => this.listNumberKeys(handIn).map(key => ({key, handIn}))),
-    ({key}) => key));
+  private readonly namedByNumber = computedOnce(() => {
+    const newActIds =
+      new Set(this.journal.acts.filter(({schema}) => schema >= NUMBERS_SCHEMA).map(({id}) => id));
+    const entries = this.named.filter(({actIds: [grading = '']}) => newActIds.has(grading))
+      .flatMap(handIn => this.listNumberKeys(handIn).map(key => ({key, handIn})));
+    return groupedBy(entries, ({key}) => key);
+  });
 
   constructor(
-    parts: readonly OwnedPart[], private readonly runs: readonly RunLine[], anonymity: Anonymity,
+    parts: readonly OwnedPart[], private readonly journal: Pick<HandIns, 'runs' | 'acts'>,
+    anonymity: Anonymity,
   ) {
     const all = parts.map(({handIn}) => handIn);
     const hidden = all.filter(({submission}) => anonymity.isPseudonym(submission));

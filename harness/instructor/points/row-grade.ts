@@ -18,7 +18,7 @@ import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import type {FailureTexts} from './failure-texts';
 import {describePassedOver} from './lab-account';
-import {deadlineMs, isInClass} from './missed-labs';
+import {deadlineMs} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import type {People, Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
@@ -223,8 +223,7 @@ function findMissed(
   const lacking = overdue.map(({lab}) => lab)
     .filter(lab => row.maybeAlso.length === 0 && !isHandedIn(row, lab, of));
   const missed = lacking.filter(lab => isWitnessed(row, lab, of));
-  const isExpected = row.people.some(person => isInClass(person, of.people));
-  return {missed, unwitnessed: isExpected ? lacking.filter(lab => !missed.includes(lab)) : []};
+  return {missed, unwitnessed: lacking.filter(lab => !missed.includes(lab))};
 }
 
 function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {

@@ -78,7 +78,7 @@ describe('the files for upload of a course with groups', () => {
     handIn('Tue 1000_11', 4);
     handIn('Tue 1000_12', 8);
     const printed = await gradeWithWorksheet(['Tue 10:00', 'Tue 1000']);
-    expect(printed).to.match(/worksheet.csv: no row, or more than one, .*1000_11.*1000_12/);
+    expect(printed).to.match(/In no gradebook, .*1000_11.*1000_12/);
     expect(readWorksheet().join()).not.to.match(/[48]/);
   });
 

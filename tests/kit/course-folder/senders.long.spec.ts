@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {strToU8, zipSync} from 'fflate';
 import fs from 'node:fs';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
@@ -137,10 +138,12 @@ describe('a sender', () => {
     const REVEALS = {
       Moodle: (n: number) => [`Participant_${601 + n}`, `${NAMES[n]}_${601 + n}`]
         .map(who => [onMoodle(who), `${onMoodle(who)}/work.zip`] as const),
-      Canvas: (n: number) => [`anon_x${n}Yab`, `student_${4100 + n}`]
+      Canvas: (n: number) => [`anon_x${n}Yab`, ['lovelaceada_4100', 'moogben_4101'][n]!]
         .map(who => [who, `${who}_${9000 + n}_work.zip`] as const),
     };
-    const ZIP = zipSync({'skeleton/log.ts': strToU8('// 5')}, {mtime: '2020-11-01T12:00'});
+    const [ZIP, OTHER_LAB] = ['log.ts', 'commit.ts'].map(file =>
+      zipSync({[`skeleton/${file}`]: strToU8('// 5')}, {mtime: '2020-11-01T12:00'})) as
+      [Uint8Array, Uint8Array];
 
     for (const [platform, nameUploads] of Object.entries(REVEALS)) {
       for (const [kind, bytes, total] of [['broken', 'no zip', 3], ['equal', ZIP, 8]] as const) {
@@ -155,6 +158,26 @@ describe('a sender', () => {
           await trial.grade(1, 'named');
           expect([totalOf('s100') ?? 0, totalOf('s101')]).to.deep.equal([total - 3, total]);
           expect(status()).not.to.match(/reach nobody|anonymous/);
+        });
+      }
+
+      const DOUBTFUL = {'is refused': 'no zip', 'has no file of its lab': OTHER_LAB};
+      for (const [doubt, bytes] of Object.entries(DOUBTFUL)) {
+        it(`keeps the confirmation of an upload that ${doubt} on ${platform}`, async () => {
+          begin({late: {}});
+          trial.judge = ({texts}) => ({files: [...texts.keys()]});
+          const [hidden, named] = nameUploads(1);
+          const listCodes = (who: string): readonly string[] =>
+            status().match(new RegExp(`(?<=${who}[^[,;:]* \\[)\\w{6}(?=])`, 'g')) ?? [];
+          trial.write(`hidden/${hidden![1]}`, bytes);
+          trial.write(`named/${named![1]}`, bytes);
+          const at = '2020-11-10 11:00';
+          await trial.grade(1, 'hidden', {at});
+          expect(listCodes(hidden![0])).not.to.have.length(0);
+          await printedBy(() => confirmItems(trial.open(), listCodes(hidden![0])));
+          await trial.grade(1, 'named', {at});
+          expect(listCodes(named![0])).to.deep.equal([]);
+          expect(status()).not.to.include(hidden![0]);
         });
       }
     }

@@ -13,6 +13,8 @@ import {UploadStaff} from './trial-uploads';
 import type {Command, Route} from './trial-uploads';
 
 const [ADA, BEN, CLEO, EVE] = [0, 1, 2, 4];
+/** With this list, an upload makes a student, and an undo takes her out of the class. */
+const EMPTY_LIST = 'id,name,email\n';
 const LEAVES = 'leaves marks on the platform that totals.csv does not have: ';
 
 describe('after an upload,', () => {
@@ -169,7 +171,7 @@ describe('after an upload,', () => {
     staff = new UploadStaff('Canvas');
     const {trial} = staff;
     trial.write('course/export.csv', staff.platform.exportCanvas());
-    trial.write('course/students.csv', 'id,name,email\ns104,Eve Stone,eve@school.example\n');
+    trial.write('course/students.csv', EMPTY_LIST);
     trial.edit({gradebook: {file: 'export.csv'}});
     await run('grade', EVE);
     await upload('grade', BEN);
@@ -184,7 +186,7 @@ describe('after an upload,', () => {
 
     beforeEach(async () => {
       staff = new UploadStaff('moodle.csv');
-      staff.trial.write('course/students.csv', 'id,name,email\ns104,Eve Stone,eve@school.example');
+      staff.trial.write('course/students.csv', EMPTY_LIST);
       await run('grade', EVE);
       staff.trial.handIn('late/ben', 5);
       staff.trial.write('roster.csv', 'file,name,email\nben,Ben Moog,ben@school.example\n');
