@@ -11,7 +11,8 @@ import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {newActAfter} from '../journal/acts';
-import type {ConfirmedItem} from '../journal/acts';
+import type {ActLine, ConfirmedItem} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
 import {pointsByStudent} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
@@ -22,6 +23,7 @@ import {setUpLabReporting} from './course-report';
 import {CourseChange, findAllMatters} from './course-reports';
 import type {Reporting} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
+import type {Scope} from './moved-elsewhere';
 import {recordOnce} from './unfinished-acts';
 
 export async function courseConfirmCommand(
@@ -45,8 +47,16 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
       const items = [...new Map(all.map(item => [JSON.stringify(item), item])).values()];
       change.record({...newActAfter(grades.acts, {type: 'confirm', items, codes}), id});
     },
-    finish: act => change.finish(change.record(), `${actInWords(act)}.`, () => false),
+    finish: act => change.finish(change.record(), `${actInWords(act)}.`, findScope(act, grades)),
   });
+}
+
+/** A confirmation may give a 0 or accept a time, and such a move is no side effect. */
+function findScope(act: ActLine, {people}: ClassGrades): Scope {
+  const items = (act.type === 'confirm' ? act.items : [])
+    .map(({lab, who}) => ({lab, named: new Set(who.flatMap(one => people.find(one)))}));
+  return ({who}, cell) => items.some(({lab, named}) => ['total', `lab ${lab}`].includes(cell) &&
+    people.find(who).some(person => named.has(person)));
 }
 
 /** The worksheet cannot be filled in again, so it stays only if nothing else has changed. */

@@ -21,16 +21,14 @@ import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {
-  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, matterTexts, offerConfirmation,
-  summarizeItems,
+  asHarmless, asRepeated, describeHandIn, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
+  matterTexts, offerConfirmation, summarizeItems,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
 import {groupedBy} from '../../system/grouped-by';
-import {
-  describeHandIn, findClassMatters, findOverriddenAdjustments, mapGradesByPerson,
-} from './course-notes';
+import {findClassMatters, findOverriddenAdjustments} from './course-notes';
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
 import {findMissingWork, findUngradedLabs} from './missing-work';

@@ -11,7 +11,6 @@ import {adviseConfirming, canConfirm, HOW_TO_CONFIRM} from '../points/confirmati
 import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
-import type {HandIn} from '../journal/hand-ins';
 import {
   findHiddenStudents, GIVE_WORKSHEET, hasMoodleName, listOwnerOptions,
 } from '../people/moodle-download';
@@ -25,14 +24,14 @@ import {naming, notesOnStudents} from '../people/who-is-who';
 import {isAnonymous, isUnmatched} from '../reports/anonymous-view';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, matterTexts, unlessConfirmed,
+  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
+  matterTexts, unlessConfirmed,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
+import {findMatchMatters, notesOnSuggestions} from './match-matters';
 
-const BY_NAME = 'Matched by name alone';
-const CARRIED_OVER = 'The same students as under these names in another lab';
 const RESTORED_IDS =
   'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
 
@@ -59,7 +58,7 @@ function notesOnEndings({people}: ClassGrades, names?: ReadonlySet<string>): rea
 
 export function findClassMatters(grades: ClassGrades): readonly Matter[] {
   return [
-    ...findListMatters(grades), ...findUnsureMatches(grades),
+    ...findListMatters(grades), ...findMatchMatters(grades),
     ...asHarmless(findRestoredIds(grades)),
     ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
       'students or sections in course.json',
@@ -141,20 +140,6 @@ function isKnownToHaveLeft(person: Person, {run, people}: ClassGrades): boolean 
     .some(entry => Object.keys(entry).length === 0);
 }
 
-export function mapGradesByPerson({grades, rowOf}: ClassGrades): ReadonlyMap<Person, Grade> {
-  return new Map(grades.flatMap(grade =>
-    rowOf(grade)?.people.map(person => [person, grade] as const) ?? []));
-}
-
-/** The item links to the page of the submission's first owner. */
-export function describeHandIn(
-  handIn: HandIn, {people}: ClassGrades, gradesByPerson: ReadonlyMap<Person, Grade>,
-): MatterItem {
-  const [owner] = people.ownersOf(handIn);
-  const submission = owner && gradesByPerson.get(owner)?.submission;
-  return {shown: handIn.submission, submission, labs: handIn.assignment};
-}
-
 function findRestoredIds({people}: ClassGrades): readonly Matter[] {
   const items = people.restoredIds.map(({listed, id}) => ({shown: `${id} (now ${listed})`}));
   return listingMatter(RESTORED_IDS, items,
@@ -232,73 +217,4 @@ export function findOverriddenAdjustments(grades: ClassGrades): readonly Matter[
   return listingMatter('An override in course.json keeps the total, despite points by hand ' +
     `(remove one of the two, or if that is right, run ${HOW_TO_CONFIRM})`, items,
   ['override hides points by hand', 'overrides hide points by hand'], IN_TEXT);
-}
-
-interface Suggestions {
-  /** Each has the labels of the students whom its name was taken for. */
-  readonly byName: readonly {readonly handIn: HandIn; readonly students: string}[];
-  readonly carriedOver: readonly HandIn[];
-}
-
-/** A name alone is only a suggestion, so the instructor gets to see each match. */
-export function notesOnSuggestions(
-  grades: ClassGrades, names: ReadonlySet<string>,
-): readonly string[] {
-  const newest = new Map(grades.people.parts.map(part => [part.handIn.submission, part]));
-  const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
-  const {byName, carriedOver} = findSuggestions(grades, graded);
-  const matches = byName.map(({handIn, students}) => `  ${handIn.submission}: ${students}`);
-  return [
-    ...naming(withRemedy(CARRIED_OVER, grades), carriedOver.map(({submission}) => submission)),
-    ...matches.length === 0 ? [] : [`${withRemedy(BY_NAME, grades)}:`, ...matches],
-  ];
-}
-
-/** A match stays in doubt until staff or a roster confirm it, or its submission is withdrawn. */
-function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
-  const {people} = grades;
-  const newest = new Map(people.parts.map(part =>
-    [`${part.handIn.assignment} ${identifySubmission(part.handIn)}`, part]));
-  const standing = [...newest.values()].filter(({handIn}) =>
-    handIn.assignment.some(lab => !people.isWithdrawn(handIn, lab)));
-  const {byName, carriedOver} = findSuggestions(grades, standing);
-  const gradesByPerson = mapGradesByPerson(grades);
-  const describe = (handIn: HandIn, shown = handIn.submission) =>
-    ({...describeHandIn(handIn, grades, gradesByPerson), shown, facts: [shown]});
-  const matches = byName.map(({handIn, students}) =>
-    describe(handIn, `${handIn.submission} as ${students}`));
-  const list = (match: string, how: string, items: typeof matches): readonly Matter[] => {
-    const words = [`submission was matched ${how}`, `submissions were matched ${how}`] as const;
-    return confirmableByLab(how, items, {what: withRemedy(match, grades), words}, grades);
-  };
-  return [
-    ...list(BY_NAME, 'by name alone', matches),
-    ...list(CARRIED_OVER, 'by another lab', carriedOver.map(handIn => describe(handIn))),
-  ];
-}
-
-/** A submission on Brightspace is renamed once the student's number is known. */
-function identifySubmission({submission, stated}: HandIn): string {
-  return stated.platformName?.numbers?.join() ?? submission;
-}
-
-function withRemedy(match: string, {people}: ClassGrades): string {
-  return `${match} (to confirm or correct them, grade again with ${listOwnerOptions(people)})`;
-}
-
-function findSuggestions(
-  {people}: ClassGrades, parts: ClassGrades['people']['parts'],
-): Suggestions {
-  const byName = parts.flatMap(({handIn, sighting, named}) => {
-    const owners = people.owners.get(handIn) ?? [];
-    const isByName = sighting.isSuggested === true ||
-      sighting.isCarriedOver === true && named.length > 1 ||
-      owners.some(({matchedByName}) => matchedByName.has(handIn.submission));
-    const students = owners.map(owner => studentLabel(owner, [])).join(', ');
-    return isByName ? [{handIn, students}] : [];
-  });
-  // A platform's account is the same student's in every lab.
-  const carried = parts.filter(({sighting: {isCarriedOver, students, account}}) =>
-    isCarriedOver === true && students.length === 1 && account === undefined);
-  return {byName, carriedOver: carried.map(({handIn}) => handIn)};
 }

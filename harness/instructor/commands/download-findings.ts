@@ -4,6 +4,7 @@
  * Promises: they stay until that grading is undone, or the lab's download is graded again.
  * Read next: journal/doubts.ts; download-doubts.ts.
  */
+import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
 import {countOf} from '../../report/markup';
@@ -30,9 +31,9 @@ import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
-import type {Matter} from '../reports/formats/report-maker';
+import type {Matter, MoodleWorksheet} from '../reports/formats/report-maker';
 import {
-  formerWords, IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
+  IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
 } from '../reports/matters';
 import type {Setup} from './grade-setup';
 import {nameLabs} from './upload-files';
@@ -62,7 +63,8 @@ export function keepDownloadFindings<Grades extends ClassGrades>(
   const {run, files: {moodle}} = setup;
   if (moodle === undefined) return grades;
   const labs = moodle.lab === undefined ? labsWorthPoints(run) : [moodle.lab];
-  return keepWorksheetFinding(run, grades, {labs, isIgnored: worksheetIn(run.act) === undefined});
+  const ignored = worksheetIn(run.act) === undefined ? moodle : undefined;
+  return keepWorksheetFinding(run, grades, {labs, ignored});
 }
 
 /** A repeated grading may record no act. It then speaks for the one that it repeats. */
@@ -103,8 +105,9 @@ export function keepDoubtsAboutTests<Grades extends ClassGrades>(
  */
 export function keepWorksheetFinding<Grades extends ClassGrades>(
   place: ResultsPlace, grades: Grades,
-  {labs, isIgnored}: {readonly labs: readonly number[]; readonly isIgnored: boolean},
+  {labs, ignored}: {labs: readonly number[]; ignored: MoodleWorksheet | undefined},
 ): Grades {
+  const hash = ignored && crypto.hash('sha256', ignored.text).slice(0, 12);
   // A shard's journal lacks the earlier worksheets.
   const known = place.shard === undefined ? grades : classGradesInFolder(place.outFolder) ?? grades;
   // The worksheet of labs 1 and 2 says nothing about lab 1 if that has its own.
@@ -112,12 +115,15 @@ export function keepWorksheetFinding<Grades extends ClassGrades>(
     listWorksheets(known.acts, lab).some(record => isDeepStrictEqual(record.labs, labs)));
   let latest = grades;
   for (const act of listCountingWorksheets(known, dated)) {
-    const finding: DownloadFinding = findFinding(known, act) ??
+    const {ignoredWorksheet, ...finding}: DownloadFinding = findFinding(known, act) ??
       {kind: 'download', act: act.id, submissionCount: 0, doubts: [], warnings: [], leftBehind: []};
-    if (finding.warnings.includes(REPLACED_WORKSHEET) === isIgnored) continue;
-    const warnings = isIgnored ? [...finding.warnings, REPLACED_WORKSHEET]
-      : finding.warnings.filter(warning => warning !== REPLACED_WORKSHEET);
-    latest = withDoubts(latest, appendDoubt(place, {...finding, warnings}));
+    const others = finding.warnings.filter(warning => warning !== REPLACED_WORKSHEET);
+    const isKnown =
+      hash === undefined ? others.length === finding.warnings.length : hash === ignoredWorksheet;
+    if (isKnown) continue;
+    const news = hash === undefined ? {warnings: others}
+      : {warnings: [...others, REPLACED_WORKSHEET], ignoredWorksheet: hash};
+    latest = withDoubts(latest, appendDoubt(place, {...finding, ...news}));
   }
   return latest;
 }
@@ -128,14 +134,16 @@ function listCountingWorksheets({acts}: ClassGrades, labs: readonly number[]): r
 
 function findIgnoredWorksheets(grades: ClassGrades): readonly Matter[] {
   return listCountingWorksheets(grades, grades.labs.map(({lab}) => lab)).flatMap(act => {
-    if (!findFinding(grades, act)?.warnings.includes(REPLACED_WORKSHEET)) return [];
+    const {warnings = [], ignoredWorksheet = []} = findFinding(grades, act) ?? {};
+    if (!warnings.includes(REPLACED_WORKSHEET)) return [];
     const {labs} = worksheetIn(act)!;
     const matter = {
       text: `A worksheet for ${nameLabs(labs)} repeats an earlier one. ${REPLACED_WORKSHEET}`,
       remedy: 'If the later one is right, give that again',
       headline: '1 worksheet was ignored', labs,
     };
-    return offerConfirmation(matter, {kind: 'ignored worksheet', facts: [act.id]}, grades);
+    const facts = [act.id, ignoredWorksheet].flat();
+    return offerConfirmation(matter, {kind: 'ignored worksheet', facts}, grades);
   });
 }
 
@@ -205,7 +213,7 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
     const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
       matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
-        {kind, facts: [labs, source, notes], former: [formerWords(matter)]}, grades));
+        {kind, facts: [labs, source, notes]}, grades));
     return [
       ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
       ...findLeftBehind(act, finding, grades).map(ofLabs),

@@ -56,8 +56,8 @@ export function recordFreshWorksheet(
     const list = listRevealedNames(worksheet, labs, {course, grades: before});
     change.journal.record(act, list && {...list, act: act.id});
   }
-  const grades = keepWorksheetFinding(
-    {outFolder: course.resultsFolder}, change.journal.recordedGrades()!, {labs, isIgnored});
+  const grades = keepWorksheetFinding({outFolder: course.resultsFolder},
+    change.journal.recordedGrades()!, {labs, ignored: isIgnored ? worksheet : undefined});
   const {entries = []} = listWorksheets(grades.acts, labs[0]!).at(-1) ?? {};
   if (entries.every(({submittedAt}) => submittedAt === undefined)) change.say(NO_TIMES);
   return grades;

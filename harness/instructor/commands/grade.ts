@@ -20,7 +20,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {RunningPage, watchedBy} from '../reports/running-page';
 import {counted} from '../../world/text-layout';
 import {FolderInUse} from '../../system/folder-lock';
-import {notesOnSuggestions} from './course-notes';
+import {notesOnSuggestions} from './match-matters';
 import {keepDoubtsAboutTests, keepDownloadFindings} from './download-findings';
 import {tellDryRun} from './grade-dry-run';
 import {GradeProgress} from './grade-progress';

@@ -6,7 +6,7 @@
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {isSettled} from '../points/confirmations';
+import {isSettled, toItem} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
 import {CanvasLabs} from '../reports/canvas-labs';
 import {findCanvasWork} from '../reports/canvas-work';
@@ -33,8 +33,13 @@ export function findUploadMatters(
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
   const askedLabs = files.uploadLabs ?? written.askedLabs;
   const matters = tryUploads(uploads, grades, askedLabs);
-  const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code, confirms = []}) =>
-    code === undefined || !isSettled({code, confirms}, grades));
+  const ofWorksheet = written[WORKSHEET_FILE]?.matters.flatMap(matter => {
+    const {code, labs: [lab] = []} = matter;
+    if (code === undefined) return matter;
+    // A note from before schema 12 has only the code.
+    const {confirms = [toItem({kind: 'worksheet', lab, facts: [code]}, grades.people)]} = matter;
+    return isSettled({code, confirms}, grades) ? [] : {...matter, confirms};
+  });
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
   const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;

@@ -9,6 +9,7 @@ import {listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry, WorksheetRecord} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import type {Doubt} from '../points/confirmations';
 import {lastMomentMs} from '../points/due-day';
 import type {Grade, OwnDueDate} from '../points/grade';
 import {lateRuleInWords} from '../points/late-rule';
@@ -26,6 +27,7 @@ interface GradedRow {
 }
 
 interface Listing {
+  readonly kind: string;
   readonly what: string;
   readonly words: CountedWords;
   readonly remedy: string;
@@ -76,7 +78,7 @@ class WorksheetCheck {
         `none of them counts as an extension: ${dates.join('; ')}`,
       remedy: `If a student has one of them as an extension, ${this.howToExtend()}`,
       headline: `${commonestDates.length} due dates are equally common in Moodle`,
-    }, ['tie', commonestDates]);
+    }, {kind: 'moodle', facts: ['tie', commonestDates]});
   }
 
   private findOtherDate(): readonly Matter[] {
@@ -89,13 +91,14 @@ class WorksheetCheck {
         `students, but the course's date counts: ${momentInWords(own[0]!)}`,
       remedy: 'Correct the date that is wrong, or the time zone in your Moodle profile',
       headline: '1 due date differs between Moodle and the course',
-    }, ['other date', commonest, own]);
+    }, {kind: 'moodle', facts: ['other date', commonest, own]});
   }
 
   private findUnread(): readonly Matter[] {
     return this.list({
       what: `These are late for lab ${this.lab}, and may have an extension in Moodle, because ` +
         'their "Status" or "Due date" in its worksheet is missing or cannot be read',
+      kind: 'unread status',
       words: ['late submission has an unread status', 'late submissions have an unread status'],
       remedy: `Set Moodle's language to English, download the worksheet again, and ${
         this.howToGiveWorksheet()}`,
@@ -110,12 +113,14 @@ class WorksheetCheck {
     return [
       ...this.list({
         what: `Late for lab ${this.lab} here, but on time in Moodle`,
+        kind: 'late only here',
         words: ['submission is late only here', 'submissions are late only here'],
         remedy: cause,
         rows: this.rows.filter(row => this.isLateOnlyHere(row)),
       }),
       ...this.list({
         what: `On time for lab ${this.lab} here, but late in Moodle`,
+        kind: 'late only in Moodle',
         words: ['submission is late only in Moodle', 'submissions are late only in Moodle'],
         remedy: cause,
         rows: this.rows.filter(row => this.isLateOnlyInMoodle(row)),
@@ -151,6 +156,7 @@ class WorksheetCheck {
     return this.list({
       what: `These have an extension from Moodle for lab ${this.lab}, and also an adjustment, ` +
         'which may have been a refund of the late penalty',
+      kind: 'refunded twice',
       words: ['student may be refunded twice', 'students may be refunded twice'],
       remedy: 'If it was a refund, take it back with: course undo NUMBER (course history lists ' +
         'the numbers)',
@@ -167,6 +173,7 @@ class WorksheetCheck {
     return this.list({
       what: `One worksheet was given for labs ${this.lab} and ${later}, which have different due ` +
         `dates. Its extensions also count in lab ${this.lab} for`,
+      kind: 'extension of another lab',
       words: ['extension may be for another lab', 'extensions may be for another lab'],
       remedy: `Grade lab ${this.lab} by itself, with its own worksheet`,
       rows: this.rows.filter(({grade}) => this.findOwnDate(grade)?.isFromMoodle === true),
@@ -178,26 +185,30 @@ class WorksheetCheck {
       ? `run: course withdraw STUDENT ${this.lab}` : 'override its points in the policy';
     return this.list({
       what: `Graded in lab ${this.lab}, but in Moodle only a draft that was never submitted`,
+      kind: 'draft',
       words: ['submission is only a draft', 'submissions are only drafts'],
       remedy: `If a draft should not count, ${ifUnwanted}`,
       rows: this.rows.filter(({entry}) => entry.isDraft),
     });
   }
 
-  private list({what, words, remedy, rows}: Listing): readonly Matter[] {
+  private list({kind, what, words, remedy, rows}: Listing): readonly Matter[] {
     const items = rows.map(({grade: {submission}}) => ({submission, labs: [this.lab]}));
-    // A row's name changes with each download, so the code depends on the worksheet's own words.
-    const facts = [...new Set(rows.map(({entry}) => JSON.stringify([entry.who, entry.dueAt])))];
+    const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
+    const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();
+    const lines = [...new Set(rows.map(({entry}) => JSON.stringify([entry.who, entry.dueAt])))];
+    // An older confirmation counts for as long as the headline keeps its words.
+    const old = [words[0], lines.sort()];
+    const former = [['moodle', [], this.lab, old], ['moodle', this.lab, ...old]];
     return listingMatter(what, items, words, remedy)
-      .flatMap(matter => this.confirmable(matter, [words[0], facts.sort()]));
+      .flatMap(matter => this.confirmable(matter, {kind, people, facts, former}));
   }
 
-  private confirmable(matter: Matter, facts: readonly unknown[]): readonly Matter[] {
+  private confirmable(matter: Matter, doubt: Doubt): readonly Matter[] {
     const ofLab = {...matter, labs: [this.lab]};
     if (!canConfirm(this.grades)) return [ofLab];
     const remedy = `${matter.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
-    const doubt = {kind: 'moodle', lab: this.lab, facts};
-    return offerConfirmation({...ofLab, remedy}, doubt, this.grades);
+    return offerConfirmation({...ofLab, remedy}, {...doubt, lab: this.lab}, this.grades);
   }
 
   private howToExtend(): string {

@@ -42,7 +42,7 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     // The time in a reopened row is that of the reopening.
     const times = listEntries(grade).filter(entry => !saysReopened(entry))
       .flatMap(({submittedAt}) => submittedAt ?? []).filter(time => Date.parse(time) > seenMs);
-    return times.length === 0 ? [] : [{submission: grade.submission, labs: [lab], times}];
+    return times.length === 0 ? [] : [{submission: grade.submission, labs: [lab], facts: times}];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
   const confirmed = listConfirmed(MISSING_WORK, acts, people).filter(item => item.lab === lab)
@@ -55,9 +55,10 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     .map(({submission}) => ({submission, labs: [lab]}));
   return asRepeated([
     ...listingMatter(what, newer, NOT_GRADED, REMEDY)
-      .map(matter => ({...matter, facts: newer.map(({times}) => times)})),
+      .map(matter => ({...matter, kind: 'newer in Moodle'})),
     ...listingMatter(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
-      REOPENED, 'Downloads lack the earlier attempt, so fetch it from Moodle, and grade it'),
+      REOPENED, 'Downloads lack the earlier attempt, so fetch it from Moodle, and grade it')
+      .map(matter => ({...matter, kind: 'reopened in Moodle'})),
   ]);
 }
 

@@ -14,9 +14,8 @@ import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import type {Grant} from '../points/reach';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
+import {IN_TEXT, listingMatter, mapGradesByPerson, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
-import {mapGradesByPerson} from './course-notes';
 import {countedChecksum, findRivalUploads} from './rival-uploads';
 
 type GradesByPerson = ReadonlyMap<Person, Grade>;

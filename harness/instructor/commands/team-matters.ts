@@ -22,8 +22,9 @@ import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
-import {describeHandIn, mapGradesByPerson} from './course-notes';
+import {
+  describeHandIn, IN_TEXT, listingMatter, mapGradesByPerson, unlessConfirmed,
+} from '../reports/matters';
 
 /** @param moves the lines about the points that the edit moves. */
 export function describeTeamEdit(
@@ -98,12 +99,14 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
   const gradesByPerson = mapGradesByPerson(grades);
   const items = [...changesByLab].flatMap(([lab, own]) => {
     const moves = [...new Set(own.map(describeChange))];
+    const facts = [...new Set(own.map(({submission, before, after}) =>
+      JSON.stringify([submission, before.length, after.length])))].sort();
     const people = [...new Set(own.flatMap(({before, after}) => [...before, ...after]))];
     const [grade] = people.flatMap(person => gradesByPerson.get(person) ?? []);
     if (grade === undefined) return [];
     // A lab's file of teams is right or wrong as a whole, so the lab is one item.
     const item = {shown: nameList(moves), submission: grade.submission, labs: [lab]};
-    return unlessConfirmed(item, {kind: 'owners', people, facts: [moves]}, grades);
+    return unlessConfirmed(item, {kind: 'owners', people, facts}, grades);
   });
   return listingMatter('Graded with other teams than this course declares (correct the file of ' +
     `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,

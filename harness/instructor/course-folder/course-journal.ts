@@ -24,6 +24,7 @@ import type {PeopleLine, RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
+import {listUpgrades} from '../journal/upgrade';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import {WrongUse} from '../../system/wrong-use';
@@ -41,6 +42,8 @@ interface JournalState {
   readonly handIns: HandIns;
   readonly filter: ForgottenFilter;
   grades(): ClassGrades | undefined;
+  /** The grades include these acts, which the file and `handIns` still lack. */
+  listUpgrades(): readonly ActLine[];
 }
 
 interface JournalOptions {
@@ -132,7 +135,7 @@ export class CourseJournal {
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
       const lists = ownerChanges.length === 0
         ? edits : edits.map(edit => ({...edit, hasNewOwners: true as const}));
-      const lines = [...lists, act, list].filter(line => line !== undefined);
+      const lines = [...state.listUpgrades(), ...lists, act, list].filter(line => line !== undefined);
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
       try {
@@ -191,7 +194,7 @@ export class CourseJournal {
 
   /** @throws WrongUse if the new class list leaves in doubt who is who. */
   private gradesAfter(edits: readonly RunLine[]): ClassGrades {
-    const {handIns} = readJournal(this.file, '');
+    const handIns = withActs(readJournal(this.file, '').handIns, this.read().listUpgrades());
     handIns.runs.push(...edits);
     const grades = wholeClassGrades(handIns);
     if (changesClassList(edits, this.read())) {
@@ -262,10 +265,19 @@ function readJournal(file: string, stamp: string): JournalState {
   const filter = new ForgottenFilter([file]);
   const {wholeBytes} = handIns.read(file, {filter});
   handIns.dropSamples();
+  const upgraded = computedOnce(() => {
+    const stored = handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
+    const acts = stored === undefined ? [] : listUpgrades(stored);
+    return {acts, grades: acts.length === 0 ? stored : wholeClassGrades(withActs(handIns, acts))};
+  });
   return {
     stamp, wholeBytes, handIns, filter,
-    grades: computedOnce(() => (handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns))),
+    grades: () => upgraded().grades, listUpgrades: () => upgraded().acts,
   };
+}
+
+function withActs(handIns: HandIns, acts: readonly ActLine[]): HandIns {
+  return acts.reduce((all, act) => all.withAct(act), handIns);
 }
 
 function withoutForgotten(course: CourseFolder, {filter}: JournalState): CourseFolder {

@@ -19,7 +19,10 @@ export interface ActStamps {
   readonly act?: string;
   /** The act that brought the line here from another journal. */
   readonly merge?: string;
-  /** In a regrade: the acts that brought the hand-in. Undoing one cancels the regrade, too. */
+  /**
+   * Undoing one of these acts cancels the line too. A regrade names the acts that brought its
+   * hand-in, and a line of upgrade.ts names the act that it completes.
+   */
   readonly origin?: readonly string[];
 }
 
@@ -135,6 +138,15 @@ export interface ConfirmedItem {
   readonly who: readonly StudentReference[];
   /** A hash of the item's facts, such as checksums and times. */
   readonly facts: string;
+  /** In a confirmed match: this upload was sent by the students of the item. */
+  readonly upload?: ConfirmedUpload;
+}
+
+export interface ConfirmedUpload {
+  readonly name: string;
+  readonly labs: readonly number[];
+  /** Brightspace's numbers tell the uploads of namesakes apart. */
+  readonly numbers?: readonly string[];
 }
 
 /** A download of the class, as a witness of missing work. */
@@ -185,7 +197,7 @@ export type ActDetails =
     readonly marks?: Marks;
   };
 
-export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
+export type ActLine = ActDetails & Pick<ActStamps, 'merge' | 'origin'> & {
   readonly kind: 'act';
   readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10 | 12;
   readonly id: string;

@@ -14,6 +14,7 @@ import {removeFolder} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
 import {VERDICTS, forgetOtherKits} from '../grader/verdicts/store';
 import type {ActLine} from './acts';
+import type {DoubtLine} from './doubts';
 import type {HandIn} from './hand-ins';
 import {HandIns} from './hand-ins';
 import {CannotWrite, lineText, lockResults} from './journal';
@@ -96,16 +97,17 @@ export function* linesThatStand(
   runs: readonly RunLine[], handIns: HandIns, kept = handIns.all,
 ): Generator<JournalLine> {
   const standing = new Set(handIns.acts.map(({id, merge}) => `${id} ${merge}`));
-  yield* handIns.history.filter(({id, merge}) => standing.has(`${id} ${merge}`)).map(finalAct);
-  for (const run of runs) yield withoutStamps(withoutTimes(run));
-  for (const list of listsBeside(runs, handIns)) yield withoutStamps(list);
-  for (const line of handIns.doubts) {
-    const {finding} = line;
-    const isUndone =
-      finding.kind === 'download' && !handIns.acts.some(({id}) => id === finding.act);
-    if (!isUndone) yield withoutStamps(line);
-  }
   const newest = new Set(handIns.submissions.map(name => handIns.of(name).at(-1)?.position));
+  const isUndone = ({finding}: DoubtLine): boolean =>
+    finding.kind === 'download' && !handIns.acts.some(({id}) => id === finding.act);
+  // Each kind of line has an entry here, or compacting would drop it. `lineOf` writes the rest.
+  const linesByKind: Record<Exclude<JournalLine['kind'], 'found' | 'seen'>, JournalLine[]> = {
+    act: handIns.history.filter(({id, merge}) => standing.has(`${id} ${merge}`)).map(finalAct),
+    run: runs.map(withoutTimes).map(withoutStamps),
+    people: Array.from(listsBeside(runs, handIns), withoutStamps),
+    doubt: handIns.doubts.filter(line => !isUndone(line)).map(withoutStamps),
+  };
+  yield* Object.values(linesByKind).flat();
   for (const handIn of kept) yield withoutStamps(lineOf(handIn, newest.has(handIn.position)));
 }
 

@@ -20,6 +20,8 @@ export interface DownloadFinding {
   /** These would have stopped the grading without --anyway. */
   readonly doubts: readonly string[];
   readonly warnings: readonly string[];
+  /** A hash of the worksheet that was ignored last, since schema 12. */
+  readonly ignoredWorksheet?: string;
   /** These checksums are of earlier submissions that the download lacked. */
   readonly leftBehind: readonly string[];
   /** A shard knows no earlier submissions. It gives the time of the run that lists its download. */

@@ -135,15 +135,23 @@ class Rewrite {
   *lines(handIns: HandIns): Generator<JournalLine> {
     const kept = this.people.parts.flatMap(part => this.handIn(part.handIn, this.findTold(part)));
     for (const line of linesThatStand(runsThatStand(handIns), handIns, kept)) {
-      if (line.kind === 'act') yield* this.act(line);
-      else if (line.kind === 'found' || line.kind === 'seen') yield line;
-      else if (line.kind === 'doubt') yield this.doubt(line, kept);
-      else {
-        const others = line.members.flatMap(member => this.member(member, line));
-        const members = withoutTellingTeams(others, name => isTellingName(name, this.student));
-        yield line.kind === 'people' ? {...line, members} : this.run({...line, members});
-      }
+      yield* this.line(line, kept);
     }
+  }
+
+  private line(line: JournalLine, kept: readonly HandIn[]): readonly JournalLine[] {
+    switch (line.kind) {
+      case 'act': return this.act(line);
+      case 'found': case 'seen': return [line];
+      case 'doubt': return [this.doubt(line, kept)];
+      case 'people': return [{...line, members: this.members(line)}];
+      case 'run': return [this.run({...line, members: this.members(line)})];
+    }
+  }
+
+  private members(line: RunLine | PeopleLine): readonly Member[] {
+    const others = line.members.flatMap(member => this.member(member, line));
+    return withoutTellingTeams(others, name => isTellingName(name, this.student));
   }
 
   private run(line: RunLine): RunLine {

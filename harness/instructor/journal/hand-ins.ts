@@ -311,17 +311,21 @@ function writtenAt(line: JournalLine): string {
 /** One key for two lines about the same event, also if one of them was compacted since. */
 function lineKey(line: JournalLine): string {
   const {kind, at} = line;
-  if (kind === 'run') {
-    const {labs, shard, kitDigest, policyDigest, formerRules, members} = line;
-    return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, formerRules,
-      members.map(({name, teams}) => [name, teams])]);
+  switch (kind) {
+    case 'run': {
+      const {labs, shard, kitDigest, policyDigest, formerRules, members} = line;
+      return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, formerRules,
+        members.map(({name, teams}) => [name, teams])]);
+    }
+    case 'act': return line.id;
+    case 'doubt': return JSON.stringify([kind, at, line.finding]);
+    case 'people': return JSON.stringify([kind, at, line.isCorrection, line.members]);
+    case 'found': case 'seen': {
+      const {digest, labs} = line.kind === 'found' ? line.found : line;
+      return JSON.stringify([line.submission, digest,
+        writtenAt(line) || labs.map(lab => (typeof lab === 'number' ? lab : lab.lab))]);
+    }
   }
-  if (kind === 'act') return line.id;
-  if (kind === 'doubt') return JSON.stringify([kind, at, line.finding]);
-  if (kind === 'people') return JSON.stringify([kind, at, line.isCorrection, line.members]);
-  const {digest, labs} = line.kind === 'found' ? line.found : line;
-  return JSON.stringify([line.submission, digest,
-    writtenAt(line) || labs.map(lab => (typeof lab === 'number' ? lab : lab.lab))]);
 }
 
 /** Leaves each lab with one grading of the same files, if the same students handed them in. */

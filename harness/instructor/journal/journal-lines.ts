@@ -44,6 +44,8 @@ export class NewerResults extends Error {
   override readonly name = 'WrongUse';
 }
 
+const KINDS: Readonly<Record<JournalLine['kind'], true>> =
+  {run: true, found: true, seen: true, people: true, act: true, doubt: true};
 const NEWLINE = 0x0a;
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
@@ -178,7 +180,7 @@ function parseStored(text: string): JournalLine | PackedLine | undefined {
     const line = unfenced(JSON.parse(text) as JournalLine | GradeLine);
     if (line.kind === 'grade') return foundLineFrom(line);
     if (line.kind === 'run' && line.policy !== undefined) return withTodaysRules(line);
-    const isKnown = ['run', 'found', 'seen', 'people', 'act', 'doubt'].includes(line.kind);
+    const isKnown = Object.hasOwn(KINDS, line.kind);
     // A newer kit may have kinds of its own, and they have a schema.
     return isKnown || (line as {schema?: number}).schema! > SCHEMA_MOST ? line : undefined;
   } catch {

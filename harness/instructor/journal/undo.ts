@@ -79,13 +79,18 @@ function chooseEntry(history: readonly HistoryEntry[], number: number | undefine
   const entry = number === undefined
     // A merge in git may put an older act last.
     ? history.toSorted((a, b) => a.act.at.localeCompare(b.act.at))
-      .findLast(({act, isUndone}) => !isUndone && act.type !== 'undo' && act.merge === undefined)
+      .findLast(({act, isUndone}) =>
+        !isUndone && act.type !== 'undo' && (act.merge ?? act.origin) === undefined)
     : history.find(one => one.number === number);
   if (entry === undefined) {
     throw new WrongUse(number === undefined
       ? 'there is nothing to undo' : `there is no change ${number}: history lists them`);
   }
   if (entry.isUndone) throw new WrongUse(`change ${entry.number} is already undone`);
+  const origin = history.find(({act}) => entry.act.origin?.includes(act.id));
+  if (origin !== undefined) {
+    throw new WrongUse(`change ${entry.number} only completes change ${origin.number}: undo that`);
+  }
   if (entry.act.type === 'forget') {
     throw new WrongUse('forget cannot be undone. To undo earlier points by hand or an extension, ' +
       'give its number from history');

@@ -18,7 +18,7 @@ import {studentBy} from './identity-keys';
 import {withoutTellingNotes} from '../journal/doubts';
 import type {DoubtLine} from '../journal/doubts';
 import {withoutMovesOf} from '../journal/former-rules';
-import type {JournalLine, Member, RunLine} from '../journal/journal';
+import type {FoundLine, JournalLine, Member, RunLine, SeenLine} from '../journal/journal';
 import {lineHash, readActLines, readLines} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
 import {nameList} from './name-list';
@@ -108,13 +108,19 @@ export class ForgottenFilter {
   filterLine(line: JournalLine, text: Buffer): JournalLine | undefined {
     if (this.isEmpty) return line;
     if (this.droppedLines.has(lineHash(text))) return undefined;
-    if (line.kind === 'act') return this.filterAct(line);
-    if (line.kind === 'doubt') return this.filterDoubt(line);
-    if (line.kind === 'people') return {...line, members: this.filterMembers(line.members)};
-    if (line.kind === 'run') {
-      const policy = withPolicyEdit(line, whole => this.filterPolicy(whole));
-      return {...this.filterMoves(line), ...policy, members: this.filterMembers(line.members)};
+    switch (line.kind) {
+      case 'act': return this.filterAct(line);
+      case 'doubt': return this.filterDoubt(line);
+      case 'people': return {...line, members: this.filterMembers(line.members)};
+      case 'run': {
+        const policy = withPolicyEdit(line, whole => this.filterPolicy(whole));
+        return {...this.filterMoves(line), ...policy, members: this.filterMembers(line.members)};
+      }
+      default: return this.filterHandIn(line satisfies FoundLine | SeenLine);
     }
+  }
+
+  private filterHandIn(line: FoundLine | SeenLine): JournalLine | undefined {
     const [kept] = this.filterList<Named>([{...line.stated, name: line.submission}]);
     if (kept === undefined) return undefined;
     const {name, student: _first, students: _all, ...rest} = kept;

@@ -154,7 +154,7 @@ export function actWithout(
     const entries = act.entries.filter(({who}) => !isMeant(who));
     return entries.length === 0 ? undefined : {...act, entries};
   }
-  if (act.type === 'confirm') return confirmWithout(act, isMeant);
+  if (act.type === 'confirm') return confirmWithout(act, student, isMeant);
   if (act.type === 'edit') return editWithout(act, student, isMeant);
   if (act.type === 'mark') {
     const entries = act.entries.filter(({who}) => who === undefined || !isMeant(who))
@@ -170,10 +170,14 @@ export function actWithout(
 }
 
 function confirmWithout(
-  act: ActLine & {readonly type: 'confirm'}, isMeant: (who: StudentReference) => boolean,
+  act: ActLine & {readonly type: 'confirm'}, student: SoughtStudent,
+  isMeant: (who: StudentReference) => boolean,
 ): ActLine | undefined {
   const items = act.items.flatMap(item => {
     const who = item.who.filter(member => !isMeant(member));
+    const {upload} = item;
+    // The name of a group's upload may tell the student.
+    if (upload && (who.length < item.who.length || student.isMentionedIn(upload.name))) return [];
     return who.length === 0 && item.who.length > 0 ? [] : {...item, who};
   });
   return items.length === 0 ? undefined : {...act, items};

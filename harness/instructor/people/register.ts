@@ -189,8 +189,11 @@ interface Keys {
   readonly byName: readonly string[];
 }
 
-function keysOfEach({submission, students, account, byPlatform}: Sighting): readonly Keys[] {
-  const byName = submission === '' ? [] : [`submission ${submission}`];
+function keysOfEach(sighting: Sighting): readonly Keys[] {
+  const {submission, students, account, byPlatform, confirmed} = sighting;
+  // The same name may be matched in another lab, and that must not decide a dispute.
+  const kind = confirmed === 'disputed' ? confirmed : 'submission';
+  const byName = submission === '' ? [] : [`${kind} ${submission}`];
   if (students.length === 0) {
     const sure = account === undefined ? [] : [account];
     const isKnown = byPlatform !== undefined && Object.keys(byPlatform).length > 0;

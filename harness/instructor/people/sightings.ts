@@ -3,8 +3,9 @@
  *
  * Promises: a claim holds for the labs of its own assignment. A later claim overrules it only for
  * the same labs, and only if it is a correction or is about the same bytes. A hand-in without any
- * claim is looked up in the class list. Failing that, its name means what it meant in another lab,
- * and the run says so. In a course that never holds for a group.
+ * claim belongs to whom staff have confirmed, or else is looked up in the class list. Failing that,
+ * its name means what it meant in another lab, and the run says so. In a course that never holds
+ * for a group.
  * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
  */
 import {definedFields} from '../../host/json';
@@ -19,6 +20,7 @@ import type {Anonymity} from './anonymity';
 import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
 } from './class-lookup';
+import {areOtherNumbers, ConfirmedOwners} from './confirmed-owners';
 import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {
@@ -53,6 +55,8 @@ export interface Sighting {
   readonly isSuggested?: boolean;
   /** True if only another lab's list gives these students to the submission's name. */
   readonly isCarriedOver?: boolean;
+  /** Staff have confirmed the students. In a dispute, two clones have confirmed different ones. */
+  readonly confirmed?: 'agreed' | 'disputed';
 }
 
 export interface SightingList {
@@ -90,7 +94,7 @@ export interface RunMember extends Member {
   readonly isMatchedByStem?: true;
 }
 
-export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver'>;
+export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver' | 'confirmed'>;
 
 /** Kits before 0.9.0 called such a copy by its whole file name: 'leekim_LATE_4102_9001_work'. */
 const COPY_AS_NAME = /^(.+?)_(?:LATE_)?(\d+)_\d{3,}_/;
@@ -108,12 +112,13 @@ export class Sightings {
   /** The students who have a copy of a team's upload on Canvas, by names like 'leekim_4102'. */
   private readonly studentByCopy: ReadonlyMap<string, Student | undefined>;
   private readonly oldClaims: OldClaims;
+  private readonly confirmed: ConfirmedOwners;
   private readonly names: SettledNames;
   private readonly classLists: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
   constructor(
-    {runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>,
+    {runs, lists, all, acts}: Pick<HandIns, 'runs' | 'lists' | 'all' | 'acts'>,
     private readonly anonymity: Anonymity,
   ) {
     this.names = new SettledNames({runs, all}, anonymity);
@@ -128,6 +133,7 @@ export class Sightings {
         .reverse(),
       ...all.map(({stated}) => ({students: stated.students ?? [], isClassList: false})).reverse(),
     ]);
+    this.confirmed = new ConfirmedOwners(acts, this.ids);
     this.submissionKeys = new Set(all.map(({submission}) => plainKey(submission)));
     this.stemKeys = new Set(runs.flatMap(listStemKeys));
     const claims = [
@@ -177,10 +183,12 @@ export class Sightings {
 
   private sightingFrom(
     {submission, platformName: stated, isAbsent, labs = []}: Mention,
-    {students, isSuggested = false, isCarriedOver = false}: Owners,
+    {students, isSuggested = false, isCarriedOver = false, confirmed}: Owners,
   ): Sighting {
-    const sighting = {submission, students, isAbsent, isSuggested, isCarriedOver};
-    if (stated === undefined) return sighting;
+    const sighting =
+      {submission, students, isAbsent, isSuggested, isCarriedOver, ...confirmed && {confirmed}};
+    // The platform's name would lead to one side of a dispute.
+    if (stated === undefined || confirmed === 'disputed') return sighting;
     const platformName = this.names.settle(stated, submission);
     const {name, number, isForAssignment} = platformName;
     const hidesMembers =
@@ -194,10 +202,11 @@ export class Sightings {
   }
 
   private ownersOf(mention: Mention, lab: number | undefined): Owners {
+    const numbers = mention.platformName?.numbers;
     const claims = (this.claimsByName.get(mention.submission) ?? [])
-      .filter(claim => !areOfNamesakes(claim, mention));
+      .filter(({platformName}) => !areOtherNumbers(platformName?.numbers, numbers));
     // Brightspace's name is matched in the register, whether it has the student's number or not.
-    const classLists = mention.platformName?.numbers === undefined ? this.classLists : [];
+    const classLists = numbers === undefined ? this.classLists : [];
     const covers = ({labs}: Mention): boolean =>
       (labs === undefined ? mention.isOld === true : lab === undefined || labs.includes(lab));
     const overruling = claims.findLast(claim => claim.at >= mention.at &&
@@ -205,7 +214,7 @@ export class Sightings {
     const own = mention.isOld ? this.oldClaims.ownersOf(mention)
       : mention.students.length > 0 ? mention : undefined;
     const owners = overruling ?? own ?? claims.findLast(covers) ??
-      findInClassLists(classLists, mention.submission);
+      this.confirmed.ownersOf(mention, lab) ?? findInClassLists(classLists, mention.submission);
     if (owners !== undefined) return owners;
     if (claims.length > 0) return this.carriedOver(mention, claims);
     const [, who, number] = COPY_AS_NAME.exec(mention.submission) ?? [];
@@ -243,12 +252,6 @@ function listStemKeys({members, labs}: RunLine): readonly string[] {
   return members
     .filter((member: RunMember) => member.isMatchedByStem === true)
     .flatMap(({name}) => labs.map(lab => `${lab} ${stemOf(name)}`));
-}
-
-/** Two students on Brightspace have the same submission's name while it lacks their numbers. */
-function areOfNamesakes(claim: Mention, mention: Mention): boolean {
-  const [some, others] = [claim, mention].map(({platformName}) => platformName?.numbers);
-  return some !== undefined && others?.every(number => !some.includes(number)) === true;
 }
 
 /** A claim is about all attempts in its download, including those that its run did not grade. */

@@ -100,7 +100,7 @@ export function findOpen(
   doubt: Doubt, grades: ClassGrades, holders?: readonly StaffTexts[],
 ): Confirmable | undefined {
   const {kind, people = [], lab, facts, former = []} = doubt;
-  const code = hashCode([kind, identifyPeople(people, grades).toSorted(), lab, facts]);
+  const code = makeCode(doubt, grades.people);
   const item = toItem(doubt, grades.people);
   const {itemsByKey, text} = findSettled(grades);
   const isRecorded = itemsByKey.get(keyOf(item))?.some(stored =>
@@ -112,11 +112,19 @@ export function findOpen(
   return isFormer ? undefined : {code, confirms: [item]};
 }
 
+export function makeCode({kind, people = [], lab, facts}: Doubt, everybody: People): string {
+  // A student whom no list knows goes by the name of their first submission.
+  const ids = people.map(person => person.student?.id ?? person.student?.email ??
+    everybody.namesOf(person).at(-1) ?? '');
+  return hashCode([kind, ids.sort(), lab, facts]);
+}
+
 /** Says whether staff have settled a doubt that was open when a file took note of it. */
 export function isSettled({code, confirms}: Confirmable, grades: ClassGrades): boolean {
   const {itemsByKey, text} = findSettled(grades);
+  const {people} = grades;
   const isRecorded = (item: ConfirmedItem): boolean => (itemsByKey.get(keyOf(item)) ?? [])
-    .some(stored => areSamePeople(findNamed(stored, grades.people), findNamed(item, grades.people)));
+    .some(stored => areSamePeople(findNamed(stored, people), findNamed(item, people)));
   return text.includes(code) || confirms.length > 0 && confirms.every(isRecorded);
 }
 
@@ -159,10 +167,4 @@ function findSettled(classGrades: ClassGrades): Settled {
 function joinTexts(holders: readonly StaffTexts[]): string {
   return holders.flatMap(({adjustments = [], comments = []}) =>
     [...adjustments.map(({reason}) => reason), ...comments.map(({text}) => text)]).join('\n');
-}
-
-/** A student whom no list knows goes by the name of their first submission. */
-function identifyPeople(team: readonly Person[], {people}: ClassGrades): readonly string[] {
-  return team.map(person => person.student?.id ?? person.student?.email ??
-    people.namesOf(person).at(-1) ?? '');
 }

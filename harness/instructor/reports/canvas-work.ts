@@ -9,8 +9,6 @@ import type {ClassGrades} from '../points/class-grades';
 import {findOpen} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
-import type {Matter} from './formats/report-maker';
-import {findUploadCode} from './upload-code';
 
 /** Each function asks about all labs if it is given none. */
 export interface CanvasWork {
@@ -19,7 +17,6 @@ export interface CanvasWork {
   /** True if a download has had a copy of a team's upload for each member. */
   isGradedIndividually(lab?: number): boolean;
   isMarkedLate(grade: Grade, lab?: number): boolean;
-  hasConfirmed(matter: Matter): boolean;
   /** Returns undefined once staff have settled the doubt. @param about is whom it concerns. */
   findOpen(doubt: Doubt, about?: Grade): Confirmable | undefined;
 }
@@ -40,7 +37,6 @@ export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
       includesLab(assignment, lab) && stated.platformName?.isCopiedPerMember === true),
     isMarkedLate: (grade, lab) => (rowOf(grade)?.handIns ?? []).some(({assignment, stated}) =>
       includesLab(assignment, lab) && stated.isMarkedLate === true),
-    hasConfirmed: matter => findUploadCode(matter, classGrades) === undefined,
     findOpen: (doubt, about) => findOpen(
       {...doubt, concerns: (about && rowOf(about)?.people) ?? []}, classGrades, about && [about]),
   };

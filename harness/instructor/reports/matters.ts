@@ -4,13 +4,16 @@
  * Read next: formats/report-maker.ts; commands/course-matters.ts, which collects them.
  */
 import {countOf} from '../../report/markup';
+import {groupedBy} from '../../system/grouped-by';
+import type {HandIn} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
+import type {Grade} from '../points/grade';
 import {teamIn} from '../points/reach';
-import type {Matter, MatterGist} from './formats/report-maker';
+import type {Matter} from './formats/report-maker';
 
 /** The words after the count in a headline: ['submission is late', 'submissions are late']. */
 export type CountedWords = readonly [singular: string, plural: string];
@@ -25,6 +28,8 @@ export interface MatterItem {
   /** Lists show it in brackets: 'ada [4be07a]'. */
   readonly code?: string;
   readonly confirms?: Confirmable['confirms'];
+  /** A confirmation of the whole matter ends when these change. */
+  readonly facts?: Doubt['facts'];
 }
 
 /** Its lab is the item's first one. By default its people are the item's team in that lab. */
@@ -38,17 +43,19 @@ export const NO_OBSTACLE = 'puts no grade in doubt';
 
 export function summarizeItems(
   items: readonly MatterItem[], words: CountedWords,
-): Omit<MatterGist, 'remedy'> {
+): Pick<Matter, 'headline' | 'labs' | 'submissions' | 'codedItems' | 'facts'> {
   const submissions = [...new Set(items.flatMap(({submission}) => submission ?? []))];
   const labs = [...new Set(items.flatMap(item => item.labs ?? []))].sort((a, b) => a - b);
   const isOfLabs = items.every(item => item.labs !== undefined) && labs.length > 0;
   const codedItems = items.flatMap(({code, confirms = [], submission, labs: own}) =>
     (code === undefined ? [] : {code, confirms, submission, labs: own}));
+  const facts = items.flatMap(item => (item.facts ? JSON.stringify(item.facts) : [])).sort();
   return {
     headline: countOf(listShown(items).length, ...words),
     ...isOfLabs ? {labs} : {},
     ...submissions.length === 0 ? {} : {submissions: submissions.map(name => [name])},
     ...codedItems.length === 0 ? {} : {codedItems},
+    ...facts.length === 0 ? {} : {facts},
   };
 }
 
@@ -75,6 +82,20 @@ export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): r
   return labs?.[0] === undefined ? row.people : teamIn(row, labs[0], grades.people);
 }
 
+export function mapGradesByPerson({grades, rowOf}: ClassGrades): ReadonlyMap<Person, Grade> {
+  return new Map(grades.flatMap(grade =>
+    rowOf(grade)?.people.map(person => [person, grade] as const) ?? []));
+}
+
+/** The item links to the page of the submission's first owner. */
+export function describeHandIn(
+  handIn: HandIn, {people}: ClassGrades, gradesByPerson: ReadonlyMap<Person, Grade>,
+): MatterItem {
+  const [owner] = people.ownersOf(handIn);
+  const submission = owner && gradesByPerson.get(owner)?.submission;
+  return {shown: handIn.submission, submission, labs: handIn.assignment};
+}
+
 /** Gives a matter one code, and returns no matter once staff have confirmed it. */
 export function confirmableMatter(
   matter: Matter, open: Confirmable | undefined,
@@ -93,29 +114,18 @@ export function offerConfirmation(
   return canConfirm(grades) ? confirmableMatter(matter, findOpen(doubt, grades)) : [matter];
 }
 
-/** Version 0.9.0 made some codes from these words, so a change to them ends its confirmations. */
-export function formerWords({text, labs, submissions}: Matter): readonly unknown[] {
-  return [text, labs, submissions];
-}
-
 /** Lists the items of each lab as a matter with one code. */
 export function confirmableByLab(
   kind: string, items: readonly (MatterItem & Pick<Doubt, 'facts'>)[],
   {what, words}: {readonly what: string; readonly words: CountedWords}, grades: ClassGrades,
 ): readonly Matter[] {
-  const offer = (own: typeof items) => listingMatter(what, own, words, IN_TEXT).flatMap(matter => {
+  const byLab = groupedBy(items, ({labs}) => labs?.[0] ?? 0);
+  return [...byLab].sort(([a], [b]) => a - b).flatMap(([, own]) => {
+    const matter = listingMatter(what, own, words, IN_TEXT)[0]!;
     const people = [...new Set(own.flatMap(item => findTeam(item, grades)))];
     const facts = [...new Set(own.map(item => JSON.stringify([item.labs, item.facts])))].sort();
-    const doubt = {kind, people, lab: matter.labs?.[0], facts, former: [formerWords(matter)]};
-    return offerConfirmation(matter, doubt, grades);
+    return offerConfirmation(matter, {kind, people, lab: matter.labs?.[0], facts}, grades);
   });
-  const labOf = ({labs}: MatterItem): number => labs?.[0] ?? 0;
-  const labs = [...new Set(items.map(labOf))].sort((a, b) => a - b);
-  // Version 0.9.0 had one code for all labs that were graded by then.
-  const lastSettled =
-    labs.findLastIndex(lab => offer(items.filter(item => labOf(item) <= lab)).length === 0);
-  return labs.slice(lastSettled + 1)
-    .flatMap(lab => offer(items.filter(item => labOf(item) === lab)));
 }
 
 function confirmCommand(code: string): string {

@@ -15,7 +15,9 @@ import {STAMP_FILE} from './report-files';
 export function stampText(grades: ClassGrades): string {
   const handIns = [...grades.people.owners.keys()]
     .map(({submission, at, grading}) => `${submission} ${at} ${grading?.at}`);
-  const facts = new Set([grades.run.at, ...grades.acts.map(({id}) => id), ...handIns]);
+  // An act of journal/upgrade.ts changes no report.
+  const acts = grades.acts.filter(({origin}) => origin === undefined).map(({id}) => id);
+  const facts = new Set([grades.run.at, ...acts, ...handIns]);
   for (const {at} of grades.journal?.doubts ?? []) facts.add(`doubt ${at}`);
   const digest = crypto.hash('sha256', JSON.stringify([...facts].sort()));
   return JSON.stringify({digest, forgets: listForgets(grades)});

@@ -79,17 +79,6 @@ export function listPersonalParts(
   });
 }
 
-/** Version 0.9.0 made the code of a personal part from these facts. */
-export function listFormerFacts(member: Grade): unknown {
-  const {labs, adjustments, columns, late, total} = member;
-  const {quiz, hunt, override, ownDueDates, excused, missed, withdrawn} = member;
-  return [
-    labs.map(({lab, checksum, points}) => [lab, checksum, points]),
-    adjustments, columns, late, total, listShownComments(member),
-    [quiz, hunt, override, ownDueDates, excused, missed, withdrawn],
-  ];
-}
-
 function listPassedOver({accounts = []}: Grade): readonly {lab: number; hasPassedOver: true}[] {
   return accounts.flatMap(({lab, hasPassedOver}) => (hasPassedOver ? {lab, hasPassedOver} : []));
 }

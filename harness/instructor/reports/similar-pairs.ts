@@ -1,7 +1,8 @@
 /**
  * The similar pairs that a comparison has found, and whose submissions still stand.
  *
- * Promises: a pair stays until one of its submissions is replaced, withdrawn or undone.
+ * Promises: a pair stays until one of its submissions is replaced, withdrawn or undone, or until
+ * staff confirm it.
  * Read next: findings.ts; html/similar-page.ts; commands/grade-similarity.ts, which finds them.
  */
 import {stringify} from 'csv-stringify/sync';
@@ -10,10 +11,13 @@ import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
+import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
+import type {Confirmable} from '../points/confirmations';
 import {pairForStaff} from './anonymous-view';
 import type {Excerpt, Findings, PairFinding, PairSide} from './findings';
 import {plainCell} from './formats/plain-text';
 import type {Matter} from './formats/report-maker';
+import {findTeam, listShown} from './matters';
 
 export const SIMILAR_PAGE = 'similarity.html';
 export const NO_VERDICT = 'A list to look at, never a verdict: there are few ways to write a ' +
@@ -43,6 +47,8 @@ export interface StandingPair extends ListedPair {
   readonly file: string;
   /** True if its regions have no code, because a side is anonymous. */
   readonly isAnonymized?: true;
+  /** Only a course can confirm a pair. */
+  readonly open?: Confirmable;
 }
 
 /** Maps a lab and a checksum to the grades that have it. A group appears once. */
@@ -57,11 +63,25 @@ export function listStandingPairs(
   const holders = findHolders(grades);
   const ordered = stored.sort((a, b) => Math.max(...b.labs) - Math.max(...a.labs) ||
     Number(a.files !== undefined) - Number(b.files !== undefined) || a.rank - b.rank);
-  const pairs = ordered.flatMap(finding => nameSides(finding, holders, findings.fileOf(finding)));
+  const pairs = ordered.flatMap(finding => nameSides(finding, holders, findings.fileOf(finding))
+    .flatMap(pair => unlessDismissed(pairForStaff(pair, grades.grades), finding, grades)));
   // Two clones may both have compared a lab.
   const alike = groupedBy(pairs, ({labs, one, other, files}) =>
     JSON.stringify([labs, [one.name, other.name].sort(), files?.toSorted()]));
-  return [...alike.values()].map(([first]) => pairForStaff(first!, grades.grades));
+  return [...alike.values()].map(([first]) => first!);
+}
+
+/** The comparisons of whole submissions and of single files share one code. */
+function unlessDismissed(
+  pair: StandingPair, {one, other}: PairFinding, grades: ClassGrades,
+): readonly StandingPair[] {
+  if (!canConfirm(grades)) return [pair];
+  const {labs} = pair;
+  const people = [pair.one, pair.other]
+    .flatMap(({name}) => findTeam({submission: name, labs}, grades));
+  const facts = [one, other].map(({checksum, name}) => checksum ?? name).sort();
+  const open = findOpen({kind: 'similar pair', lab: labs[0], people, facts}, grades);
+  return open === undefined ? [] : [{...pair, open}];
 }
 
 /** A submission stands if it counts, or if it is the newest, as a late one may be. */
@@ -101,15 +121,22 @@ function nameSides(finding: PairFinding, holders: Holders, file: string): readon
 export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter[] {
   return [...groupedBy(pairs, ({labs}) => String(labs)).values()].map(own => {
     const {labs} = own[0]!;
-    const namesByKey = new Map(own.map(({one, other}) =>
-      [JSON.stringify([one.name, other.name].sort()), [one.name, other.name]]));
-    const submissions = [...namesByKey.values()];
-    const headline = countOf(submissions.length, 'pair shares code', 'pairs share code');
+    const byNames =
+      groupedBy(own, ({one, other}) => JSON.stringify([one.name, other.name].sort()));
+    const items = [...byNames.values()].map(same => {
+      const {one, other, open} = same.at(-1)!;
+      return {shown: `${one.name} and ${other.name}`, names: [one.name, other.name], ...open};
+    });
+    const headline = countOf(items.length, 'pair shares code', 'pairs share code');
     const text = `${headline} in ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, which ` +
-      `is a lead and no proof (see report/${SIMILAR_PAGE}): ` +
-      nameList(submissions.map(names => names.join(' and ')));
-    const remedy = 'Read the code. To dismiss a harmless pair, delete the file that the page names';
-    return {text, remedy, headline, labs, submissions, page: SIMILAR_PAGE, isHarmless: true};
+      `is a lead and no proof (see report/${SIMILAR_PAGE}): ${nameList(listShown(items))}`;
+    const codedItems = own.flatMap(({open}) => (open ? {...open, submission: undefined} : []));
+    const remedy = `Read the code. To dismiss a harmless pair, ${
+      codedItems.length === 0 ? 'delete the file that the page names' : `run ${HOW_TO_CONFIRM}`}`;
+    const submissions = items.map(({names}) => names);
+    return {
+      text, remedy, headline, labs, submissions, codedItems, page: SIMILAR_PAGE, isHarmless: true,
+    };
   });
 }
 

@@ -7,17 +7,11 @@ import type {ClassGrades} from '../points/class-grades';
 import {findOpen} from '../points/confirmations';
 import type {Confirmable} from '../points/confirmations';
 import type {Matter} from './formats/report-maker';
-import {findTeam, formerWords} from './matters';
+import {findTeam} from './matters';
 
 /** Returns undefined once staff have confirmed the matter. */
 export function findUploadCode(matter: Matter, grades: ClassGrades): Confirmable | undefined {
-  const {text, labs, submissions = [], facts = [], formerFacts = facts} = matter;
-  const names = submissions.flat();
-  const team = names.flatMap(submission => findTeam({submission, labs: labs ?? []}, grades));
-  // The numbers in these texts are facts, but the names of rows are not.
-  const words = names.reduce((rest, name) => rest.replace(name, ''), text);
-  return findOpen({
-    kind: 'upload', people: team, facts: [labs, words, ...facts],
-    former: [[...formerWords(matter), ...formerFacts]],
-  }, grades);
+  const {kind = 'upload', labs = [], submissions = [], facts = []} = matter;
+  const team = submissions.flat().flatMap(submission => findTeam({submission, labs}, grades));
+  return findOpen({kind, people: [...new Set(team)], lab: labs[0], facts: [labs, facts]}, grades);
 }

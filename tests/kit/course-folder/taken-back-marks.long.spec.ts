@@ -1,7 +1,6 @@
 /** An upload takes back the kit's own marks, and leaves other people's marks alone. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {ownReports} from '../../../harness/instructor/reports/report-files';
 import {ReportMemory} from '../../../harness/instructor/reports/report-memory';
@@ -112,12 +111,11 @@ describe('after an upload,', () => {
       expect(read(CLEO)).to.equal('');
     });
 
-    it('may keep an excuse that staff have confirmed with 0.10.0', async () => {
+    it('may keep an excuse that staff have confirmed', async () => {
       staff.markOnPlatform(CLEO, 'lab 1', 'EX');
       staff.exportAgain();
       expect(staff.readStatus()).to.include(LEAVES);
-      await printedBy(() => adjustPoints(staff.trial.open(),
-        {student: 's104', part: '1', points: '0', reason: 'checked 40c1df'}));
+      await staff.confirmAll();
       expect(staff.readStatus()).to.not.include(LEAVES);
     });
   });

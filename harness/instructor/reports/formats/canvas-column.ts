@@ -27,6 +27,7 @@ export interface ExportedColumn {
 }
 
 const NOT_ASSIGNED = {
+  kind: 'not assigned in Canvas',
   words: ['student is not assigned in Canvas', 'students are not assigned in Canvas'],
   remedy: 'Assign it to them in Canvas, and export the gradebook again',
 } as const;
@@ -43,7 +44,7 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
     return;
   }
   const isOmitted = omits({...exported, cells}, context);
-  const differing = withoutConfirmedExcuses(cells.filter(staysDifferent), exported, context);
+  const differing = cells.filter(staysDifferent);
   const lowered: MatterItem[] = [];
   for (const cell of cells) {
     const text = textForCanvas(cell);
@@ -101,24 +102,4 @@ function advise(differing: readonly Cell[], {lab}: CanvasColumn): string {
     ? `To excuse a student, add "ID": {"excused": [${lab}]} to the students in course.json or ` +
       'the policy' : 'To keep a mark, adjust the points';
   return `${toKeep}. Otherwise correct these cells in Canvas, and export the gradebook again`;
-}
-
-/** Until 0.10.0, a lab's excuses had a matter of their own. Its code came from these words. */
-function withoutConfirmedExcuses(
-  differing: readonly Cell[], {column: {lab}, cells}: ExportedColumn, context: ReportContext,
-): Cell[] {
-  const excused = cells.filter(cell => {
-    const {grade, part} = cell;
-    if (grade === undefined || !hasExcuse(cell) || isExcused(grade, part)) return false;
-    return grade.handedInNothing !== true ||
-      (grade.missed ?? grade.adjustments ?? grade.columns) !== undefined;
-  });
-  if (lab === undefined || excused.length === 0) return [...differing];
-  const items = excused.map(cell => toItem(cell, cell.student.shown));
-  const text = `canvas.csv: Canvas says EX in lab ${lab}, but the kit does not excuse these ` +
-    'students, so the lab counts in their totals: ' +
-    listed([...new Set(excused.map(({student}) => student.shown))]);
-  const matter = {text, remedy: undefined, ...summarizeItems(items, ['', ''])};
-  const isConfirmed = context.canvasWork?.hasConfirmed(matter) === true;
-  return differing.filter(cell => !isConfirmed || !excused.includes(cell));
 }

@@ -35,18 +35,22 @@ const INDIVIDUAL_BOX = '"Assign Grades to Each Student Individually"';
 export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext): void {
   const {column} = filled;
   const {canvas, canvasWork} = context;
-  const forLab = (name: string, doubt: Doubt): readonly Matter[] => {
+  const forLab = (kind: string, doubt: Doubt): readonly Matter[] => {
     // Only a course can confirm a doubt.
     if (canvas?.isForTerm !== true || canvasWork === undefined) return toMatters(doubt);
     const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
-    return toMatters({...doubt, remedy}).flatMap(matter =>
-      confirmableMatter(matter, canvasWork.findOpen({kind: name, facts: [partInWords(column)]})));
+    const former = [[kind, [], undefined, [partInWords(column)]], [kind, partInWords(column)]];
+    const identity = {kind, lab: column.lab, facts: [column.extra ?? column.column], former};
+    return toMatters({...doubt, remedy})
+      .flatMap(matter => confirmableMatter(matter, canvasWork.findOpen(identity)));
   };
-  const matters = [
-    ...forLab('graded individually', findUnequalPartners(filled, context)),
-    ...forLab('late policy of Canvas', describeLowered(filled)),
-  ];
-  for (const {text, ...gist} of matters) (context.warn ?? context.tell)(text, gist);
+  const warn = (kind: string, doubt: Doubt): void => {
+    for (const {text, ...gist} of forLab(kind, doubt)) {
+      (context.warn ?? context.tell)(text, {...gist, kind});
+    }
+  };
+  warn('graded individually', findUnequalPartners(filled, context));
+  warn('late policy of Canvas', describeLowered(filled));
 }
 
 /** Returns undefined for a cell that is left alone. */

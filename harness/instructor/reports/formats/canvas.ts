@@ -41,6 +41,7 @@ const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
 const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status)/;
 
 const UNCOUNTED_COLUMN: MatterGist = {
+  kind: 'column without points',
   headline: '1 column in Canvas gets no points',
   remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
 };
@@ -83,7 +84,7 @@ function filledIn(
     fillColumn(upload, {column, title, cells, grades}, context);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
-      tell(`canvas.csv: ${why}`, UNCOUNTED_COLUMN);
+      tell(`canvas.csv: ${why}`, {...UNCOUNTED_COLUMN, facts: [title]});
       continue;
     }
     warnOfIgnoredTitle(upload, {...column, title});
@@ -96,8 +97,9 @@ function filledIn(
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
     if (most === 0 && isForTerm) continue;
     if (possible !== '' && numberInCell(possible) !== most) {
+      const gist = gistOfScale(grades, column, context);
       upload.warn(`"${column.title}" is out of ${possible} in Canvas, and the points are out of ` +
-        String(most), gistOfScale(grades, column, context));
+        String(most), gist && {...gist, facts: [title, possible, most]});
     }
   }
   const known = isForTerm ? grades.flatMap(studentsOf) : students.map(({student}) => student);
@@ -113,7 +115,8 @@ function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
   const text = `Canvas ignores "${column.title}" in an import, because its title contains ` +
     `"${words}". Rename the assignment, and export the gradebook again`;
   const headline = '1 column would be ignored by Canvas';
-  upload.warn(text, {headline, remedy: IN_TEXT, ...labsOfPart(column)});
+  const doubt = {kind: 'ignored column', facts: [column.title]};
+  upload.warn(text, {...doubt, headline, remedy: IN_TEXT, ...labsOfPart(column)});
 }
 
 function tellWhoIsLeftOut(matched: Matched, upload: Upload, tell: ReportContext['tell']): void {
@@ -130,7 +133,8 @@ function gistOfScale(
     worthOf(policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
   if (isPartial) return undefined;
   const remedy = 'Correct the maximum in Canvas, and export the gradebook again';
-  return {headline: '1 column has another maximum in Canvas', remedy, ...labsOfPart(column)};
+  const headline = '1 column has another maximum in Canvas';
+  return {kind: 'maximum in Canvas', headline, remedy, ...labsOfPart(column)};
 }
 
 /** Canvas places a row by its ids, so they go back without the changes of a spreadsheet. */
@@ -182,7 +186,7 @@ function tellLoneMembers(
     `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +
     `with a line for each member: file, ${key}${advice}`,
   {...summarizeItems(groups, ['group may lack members', 'groups may lack members']),
-    remedy: IN_TEXT});
+    kind: 'groups', remedy: IN_TEXT});
 }
 
 /** A single file is named 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */

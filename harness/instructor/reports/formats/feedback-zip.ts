@@ -18,7 +18,7 @@ import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
-import {findSharedPart, listFormerFacts, listPersonalParts} from '../shared-feedback';
+import {findSharedPart, listPersonalParts} from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
 import type {GroupUpload, MatterGist, ReportContext} from './report-maker';
@@ -149,7 +149,7 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellMatter(context, why, some, {words: NO_PAGE, remedy: listPages(some, all)});
+    tellMatter(context, why, some, {kind: 'no page', words: NO_PAGE, remedy: listPages(some, all)});
   tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
     'feedback/', without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
@@ -163,7 +163,9 @@ export function chooseAnswered(
     context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
       'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
   }
-  for (const {text, ...gist} of context.partnerMatters ?? []) context.tell(text, gist);
+  for (const {text, ...gist} of context.partnerMatters ?? []) {
+    context.tell(text, {...gist, kind: 'partners'});
+  }
   tellPersonalParts(answers, all, context);
   return answers;
 }
@@ -174,15 +176,15 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
 
 function tellMatter(
   context: ReportContext, why: string, grades: readonly Grade[],
-  {words, ...rest}: MatterGist & {readonly words: CountedWords},
+  {words, kind, ...rest}: MatterGist & {readonly words: CountedWords},
 ): void {
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
   const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, isHarmless: true});
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, kind, isHarmless: true});
 }
 
-/** Names the files to send. They stay out of a matter's text, because its code depends on that. */
+/** Names the files to send. */
 function listPages(some: readonly Grade[], all: readonly Grade[]): string {
   const files = fileNamesOf(all.map(({submission}) => submission));
   const pages = [...new Set(some)].map(grade => feedbackFile(files[all.indexOf(grade)]!));
@@ -198,7 +200,7 @@ function tellMissing(
   const waiting = grades.filter(hasLab);
   const remedy = 'Send them their page, or grade a download that includes them. ' +
     listPages(waiting, all);
-  tellMatter(context, why, waiting, {words: NO_PAGE, remedy});
+  tellMatter(context, why, waiting, {kind: 'not in the download', words: NO_PAGE, remedy});
   // A student who missed the lab has no page of it to wait for.
   const missing = grades.filter(grade => !hasLab(grade)).map(grade => {
     const names = studentsOf(grade).flatMap(({name}) => name ?? []);
@@ -220,10 +222,10 @@ function tellPersonalParts(
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
   tellMatter(context, why, [...new Set(members)], {
+    kind: 'personal part',
     words: ONLY_SHARED,
     remedy: listPages(members, all),
     facts: parts.map(({facts}) => facts),
-    formerFacts: members.map(listFormerFacts),
   });
 }
 

@@ -254,14 +254,14 @@ export function tellUnmatched(
       [`submission has no row in ${where}`, `submissions have no row in ${where}`]);
     const remedy = 'Correct the class list or the platform\'s list, and export that again';
     tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
-      listed(unmatched), {...gist, remedy});
+      listed(unmatched), {...gist, kind: `no row in ${where}`, remedy});
   }
   if (doubtful.length > 0) {
     const gist = summarizeItems(doubtful,
       [`row of ${where} may be a namesake's`, `rows of ${where} may be namesakes'`]);
     tell(`${where}: these points went into a row with another id or e-mail, which may be a ` +
       `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`,
-    {...gist, remedy: IN_TEXT});
+    {...gist, kind: `namesake in ${where}`, remedy: IN_TEXT});
   }
   if (withoutGrade.length > 0) {
     tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +

@@ -63,7 +63,7 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
       ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']);
     tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
       'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)), {...gist, remedy});
+      listed(unknown.map(({submission}) => submission)), {...gist, kind: 'no e-mail', remedy});
   }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
@@ -81,7 +81,8 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
     const gist = summarizeItems(lost!.map(({grade: {submission}}) => ({submission})),
       ['student is missing from moodle.csv', 'students are missing from moodle.csv']);
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
-      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, {...gist, remedy});
+      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`,
+    {...gist, kind: 'left out of moodle.csv', remedy});
   }
   rememberRows({imported, rows: sure!}, grades, context);
   const outsiders = new ClassRows(all.filter(({isUnlisted}) => isUnlisted));
@@ -108,11 +109,11 @@ function rememberRows(
   const earlier = imported.filter(student => !isWritten(student) && !memory?.isForgotten(student));
   memory?.setImported([...earlier, ...written]);
   const isInClass = matchAnyOf(grades.flatMap(membersOf).filter(isKnown));
-  const left = earlier.filter(student => !isInClass(student))
-    .map(({email, id}) => `any uploaded mark of ${email ?? id}`);
+  const left = earlier.filter(student => !isInClass(student)).map(({email, id}) =>
+    ({shown: `any uploaded mark of ${email ?? id}`, facts: [email ?? id]}));
   if (left.length === 0) return;
-  tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left)}`, {
-    ...summarizeItems(left.map(shown => ({shown})), MARKS_STAY), isHarmless: true,
+  tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left.map(({shown}) => shown))}`, {
+    ...summarizeItems(left, MARKS_STAY), kind: 'marks stay', isHarmless: true,
     remedy: 'They are no longer in the class. If their marks should go, clear them in Moodle',
   });
 }
@@ -168,7 +169,8 @@ function importTable(
         const {submission} = grade;
         const points = `${surePoints(grade, part)} of ${pointsMost}`;
         const shown = `${points} in ${partInWords(part)} of ${submission}`;
-        return {shown, submission, ...labsOfPart(part)};
+        const facts = [part.lab ?? part.extra ?? part.column, surePoints(grade, part), pointsMost];
+        return {shown, submission, ...labsOfPart(part), facts};
       });
   });
   if (tooHigh.length > 0) {
@@ -176,7 +178,7 @@ function importTable(
     const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
       'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
       names;
-    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT});
+    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), kind: 'too high', remedy: IN_TEXT});
   }
   for (const part of parts) memory?.noteGiven(keyOfPart(part));
   return stringify([

@@ -81,7 +81,7 @@ function filledIn(
     const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
     upload.fill(cell, mark);
     if (points > numberInCell(shown)) {
-      skipped.push({...item, shown: `${mark} of ${students[row]!.shown}`});
+      skipped.push({...item, shown: `${mark} of ${students[row]!.shown}`, facts: [points, shown]});
     }
     if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
@@ -114,10 +114,12 @@ function raiseRefusals(
   again: string,
 ): void {
   upload.raise('Moodle lets nobody change the grade of', locked, {
+    kind: 'locked in Moodle',
     words: LOCKED,
     remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
   });
   upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
+    kind: 'skipped by Moodle',
     words: ABOVE_MAXIMUM,
     remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
   });
@@ -141,11 +143,12 @@ function warnOfScale(
   upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale, again: string,
 ): void {
   const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${again}`;
-  const gist = {headline: '1 assignment has another scale in Moodle', remedy, ...labsOfPart(part)};
+  const headline = '1 assignment has another scale in Moodle';
+  const gist = {kind: 'scale in Moodle', headline, remedy, ...labsOfPart(part)};
   if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
   for (const shown of otherScale) {
     upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`,
-      gist);
+      {...gist, facts: [shown, pointsMost]});
   }
 }
 

@@ -100,7 +100,7 @@ export interface GivenMarks {
 
 /** Something that staff should settle. No command advises an upload that it can change. */
 export interface Matter {
-  /** The matter as every command prints it. Codes of confirmation may depend on its words. */
+  /** The matter as every command prints it. */
   readonly text: string;
   /**
    * A sentence on what to do, which follows the text in lists. It is IN_TEXT if the text says that.
@@ -121,10 +121,10 @@ export interface Matter {
   readonly isRepeated?: true;
   /** No student wrote a word of its text, so pages show it for anonymous submissions too. */
   readonly quotesNobody?: true;
-  /** A confirmation ends when these change, even if the text stays the same. */
+  /** In a matter of a file for upload: what a confirmation stores as its kind. */
+  readonly kind?: string;
+  /** Such a confirmation ends when these change, or the matter's labs or students do. */
   readonly facts?: readonly unknown[];
-  /** Version 0.9.0 made the code from these instead. */
-  readonly formerFacts?: readonly unknown[];
   /** Staff can confirm the whole matter with this code. */
   readonly code?: string;
   /** `course confirm` records these for that code. */
@@ -138,7 +138,7 @@ export interface CodedItem extends Confirmable {
   readonly labs?: readonly number[] | undefined;
 }
 
-export type MatterGist = Omit<Matter, 'text'>;
+export type MatterGist = Omit<Matter, 'text'> & Required<Pick<Matter, 'kind'>>;
 
 export type AskedUploads =
   Pick<ReportContext, 'moodle' | 'uploadLabs' | 'labsRequest' | 'keepsWorksheet'>;

@@ -35,6 +35,7 @@ export function labsOfPart({lab}: GradePart): Pick<MatterGist, 'labs'> {
 }
 
 interface Raised {
+  readonly kind: string;
   readonly words: CountedWords;
   readonly remedy: string;
 }
@@ -58,8 +59,10 @@ interface UploadForm {
   readonly gradedAtColumn?: number;
 }
 
-export function toItem({grade, part}: Cell, shown: string): MatterItem {
-  return {shown, submission: grade?.submission, ...labsOfPart(part)};
+export function toItem({student, grade, part, mark, decision}: Cell, shown: string): MatterItem {
+  const points = decision.kind === 'points' ? decision.points : undefined;
+  const facts = [student.number, part.lab ?? part.extra ?? part.column, mark, points];
+  return {shown, submission: grade?.submission, ...labsOfPart(part), facts};
 }
 
 export class Upload {
@@ -113,7 +116,7 @@ export class Upload {
       grade === undefined && this.context.memory?.isForgotten(student.student) === true;
     const items = cells.filter(cell => !isForgotten(cell)).map(cell => toItem(cell,
       `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
-    this.raise(LEAVES_MARKS, items, {words: MARKS_STAY, remedy});
+    this.raise(LEAVES_MARKS, items, {kind: 'marks stay', words: MARKS_STAY, remedy});
   }
 
   warn(line: string, gist?: MatterGist): void {
@@ -125,10 +128,10 @@ export class Upload {
   }
 
   /** Warns of something that staff should settle. */
-  raise(what: string, items: readonly MatterItem[], {words, remedy}: Raised): void {
+  raise(what: string, items: readonly MatterItem[], {kind, words, remedy}: Raised): void {
     if (items.length === 0) return;
     const names = items.map(({shown, submission = ''}) => shown ?? submission);
-    this.warn(`${what}: ${listed(names)}`, {...summarizeItems(items, words), remedy});
+    this.warn(`${what}: ${listed(names)}`, {...summarizeItems(items, words), kind, remedy});
   }
 
   /** @param titles of the columns that the platform needs in order to place a row. */
@@ -139,6 +142,7 @@ export class Upload {
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
       'before you upload', this.replaced, {
+      kind: 'replaced marks',
       words: ['mark in the gradebook would be replaced',
         'marks in the gradebook would be replaced'],
       remedy: 'Otherwise upload, and export the gradebook again',

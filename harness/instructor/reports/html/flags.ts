@@ -104,12 +104,12 @@ export function flagsOf(grade: Grade, markedLabs: readonly number[] = []): reado
 /** Leaves out the flags that staff have marked or confirmed. */
 export function findOpenFlags(grade: Grade, grades: ClassGrades): readonly Flag[] {
   return flagsOf(grade, findMarkedLabs(grades, grade)).flatMap(flag => {
-    const {kind, text, place} = flag;
+    const {kind} = flag;
     if (!CONFIRMABLE.includes(kind)) return flag;
-    const work = identifyWork(grade, flag);
     const item = {submission: grade.submission, labs: findLabs(grade, flag).map(({lab}) => lab)};
-    const doubt = {kind, facts: [text, work], former: [[kind, text, place, work]]};
-    return unlessConfirmed(item, doubt, grades)
+    const facts = identifyWork(grade, flag);
+    const former = kind === 'refused' ? [[kind, flag.text, flag.place, facts[1]]] : [];
+    return unlessConfirmed(item, {kind, facts, former}, grades)
       .map(({code, confirms}) => ({...flag, code, confirms}));
   });
 }
@@ -123,15 +123,16 @@ function findLabs(grade: Grade, {kind, text}: Flag): readonly Pick<LabGrade, 'la
 }
 
 /** A later submission may raise a flag with the same words, and needs a look of its own. */
-function identifyWork(grade: Grade, {kind, text}: Flag): unknown {
+function identifyWork(grade: Grade, {kind, text}: Flag): readonly unknown[] {
   const {digest, labs, refusals = []} = grade;
-  if (kind === 'files') return digest;
+  if (kind === 'files') return [digest];
   if (kind === 'unconfirmed') return findLabs(grade, {kind, text}).map(({checksum}) => checksum);
   // Pasted lines stay in the files of later labs, so their places are enough.
-  if (kind === 'pasted') return '';
-  return refusals
+  if (kind === 'pasted') return [pastedPlaces(grade)];
+  // The journal has nothing else of a refused upload than its time and its stored reason.
+  return [text, refusals
     .filter(({reason}) => reason === text)
-    .map(({lab, submittedAt}) => [submittedAt, labs.find(own => own.lab === lab)?.checksum]);
+    .map(({lab, submittedAt}) => [submittedAt, labs.find(own => own.lab === lab)?.checksum])];
 }
 
 /** A row still says that its code does not compile, after a mark has settled that. */

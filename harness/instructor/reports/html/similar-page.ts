@@ -48,6 +48,9 @@ function drawPair(
   const stretches = pair.isAnonymized ? html`<p>${HIDDEN_CODE}</p>`
     : regions.map(region => html`<div class="sides">${
       drawExcerpt(one!, region.one)}${drawExcerpt(other!, region.other)}</div>\n`);
+  const dismissal = pair.open === undefined
+    ? html`delete <code>${FINDINGS}/${pair.file}</code> in the results`
+    : html`run <code>course confirm ${pair.open.code}</code>`;
   return html`<details class="pair"${constant(isOpen ? ' open' : '')}><summary><b><bdi
 translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
 <span class="quiet">${
@@ -55,8 +58,7 @@ translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
 the first, ${sharePercent(pair.shareOfOther)} % of the second · ${
     countOf(pair.shared, 'shared fingerprint')}</span></summary>
 ${isRepeat ? REPEATED_CODE : stretches}
-<p class="quiet small">If this pair is harmless, delete <code>${FINDINGS}/${
-    pair.file}</code> in the results.</p></details>\n`;
+<p class="quiet small">If this pair is harmless, ${dismissal}.</p></details>\n`;
 }
 
 function drawExcerpt(name: string, {file, from, to, code}: Excerpt): Content {

@@ -1,0 +1,82 @@
+/**
+ * Lists the uploads whose students are only a guess, or in dispute between two clones.
+ *
+ * Read next: points/unsure-matches.ts; course-notes.ts.
+ */
+import type {TeamPart} from '../people/declared-teams';
+import {listOwnerOptions} from '../people/moodle-download';
+import {naming} from '../people/who-is-who';
+import type {ClassGrades} from '../points/class-grades';
+import {canConfirm, findOpen} from '../points/confirmations';
+import {studentLabel} from '../points/point-changes';
+import {
+  describeFormerDoubt, isMatched, listOwnerItems, listStandingParts, listUnsureMatches,
+} from '../points/unsure-matches';
+import type {MatchKind} from '../points/unsure-matches';
+import type {Matter} from '../reports/formats/report-maker';
+import {
+  confirmableMatter, describeHandIn, IN_TEXT, listingMatter, mapGradesByPerson,
+} from '../reports/matters';
+
+const OPENINGS: Readonly<Record<MatchKind, string>> = {
+  'by name alone': 'Matched by name alone',
+  'by another lab': 'The same students as under these names in another lab',
+};
+
+/** A name alone is only a suggestion, so the instructor gets to see each match. */
+export function notesOnSuggestions(
+  grades: ClassGrades, names: ReadonlySet<string>,
+): readonly string[] {
+  const newest = new Map(grades.people.parts.map(part => [part.handIn.submission, part]));
+  const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
+  const carriedOver = graded.filter(part => isMatched('by another lab', part));
+  const matches = graded.filter(part => isMatched('by name alone', part))
+    .map(part => `  ${part.handIn.submission}: ${listOwners(part)}`);
+  return [
+    ...naming(withRemedy('by another lab', grades), carriedOver.map(one => one.handIn.submission)),
+    ...matches.length === 0 ? [] : [`${withRemedy('by name alone', grades)}:`, ...matches],
+  ];
+}
+
+export function findMatchMatters(grades: ClassGrades): readonly Matter[] {
+  return [...findUnsureMatches(grades), ...findDisputedOwners(grades)];
+}
+
+function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
+  const {people} = grades;
+  const gradesByPerson = mapGradesByPerson(grades);
+  return listUnsureMatches(people).flatMap(matches => {
+    const {how, parts, doubt} = matches;
+    const items = parts.map(part => ({
+      ...describeHandIn(part.handIn, grades, gradesByPerson),
+      ...how === 'by name alone' && {shown: `${part.handIn.submission} as ${listOwners(part)}`},
+    }));
+    const matters = listingMatter(withRemedy(how, grades), items,
+      [`submission was matched ${how}`, `submissions were matched ${how}`], IN_TEXT);
+    if (!canConfirm(grades)) return matters;
+    const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
+    return confirmableMatter(matters[0]!,
+      open && {code: open.code, confirms: listOwnerItems(matches, people)});
+  });
+}
+
+function findDisputedOwners(grades: ClassGrades): readonly Matter[] {
+  const gradesByPerson = mapGradesByPerson(grades);
+  const items = listStandingParts(grades.people)
+    .filter(({sighting}) => sighting.confirmed === 'disputed')
+    .map(({handIn}) => describeHandIn(handIn, grades, gradesByPerson));
+  return listingMatter('Two clones have confirmed different students for these uploads, so they ' +
+    'count for nobody yet', items,
+  ['upload was confirmed for two students', 'uploads were confirmed for two students'],
+  'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers), ' +
+    'or name the student with --roster');
+}
+
+function listOwners({owners}: TeamPart): string {
+  return owners.map(owner => studentLabel(owner, [])).join(', ');
+}
+
+function withRemedy(how: MatchKind, {people}: ClassGrades): string {
+  const options = listOwnerOptions(people);
+  return `${OPENINGS[how]} (to confirm or correct them, grade again with ${options})`;
+}

@@ -1,0 +1,96 @@
+/**
+ * What staff have confirmed with any release keeps counting.
+ *
+ * Read next: make/matches.ts, which says who handed in what.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import {compactCourse} from '../../../harness/instructor/commands/course-compact';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {unpack} from './archive';
+import {fixture} from './fixtures';
+
+const JOURNAL = 'results/journal.jsonl';
+/** The kit that wrote the fixture gave these. */
+const POINTS = 7;
+const MATCHED = 'Matched by name alone';
+
+describe('a stored confirmation', () => {
+  let trial: TrialCourse;
+  afterEach(() => trial.remove());
+
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
+  const undo = (number?: number): Promise<string> =>
+    printedBy(() => undoInCourse(trial.open(), number));
+  const totalOf = (id: string): number | undefined =>
+    pointsByStudent(currentGrades(trial.open())).find(({who}) => who.student?.id === id)?.total;
+  const countConfirmations = (): number =>
+    currentGrades(trial.open()).acts.filter(({type}) => type === 'confirm').length;
+  const writeJournal = (text: string): string => trial.write(`course/${JOURNAL}`, text);
+
+  async function unpackCourse(name: string, archive: string): Promise<void> {
+    trial = new TrialCourse();
+    fs.rmSync(trial.folder, {recursive: true});
+    fs.mkdirSync(trial.folder);
+    await unpack(fixture(name, archive), trial.folder);
+  }
+
+  function enrolNamesake(): void {
+    trial.write('course/students.csv', `${trial.read('students.csv')}s3,Kim Lee\n`);
+  }
+
+  describe('of a match in a course of 0.11.0', () => {
+    beforeEach(() => unpackCourse('6626916c', 'matches.tar.br'));
+
+    it('keeps its owner from a namesake, before and after the first write', async () => {
+      const stored = trial.read(JOURNAL);
+      enrolNamesake();
+      expect(status()).not.to.include(MATCHED);
+      expect(totalOf('s1')).to.equal(POINTS);
+      expect(trial.read(JOURNAL)).to.equal(stored);
+      expect(await report()).to.include('Nobody\'s points moved');
+      await printedBy(() => compactCourse(trial.open()));
+      expect(totalOf('s1')).to.equal(POINTS);
+    });
+
+    it('is stored once, however many commands and clones take it up', async () => {
+      const stored = trial.read(JOURNAL);
+      await report();
+      const ofOtherClone = trial.read(JOURNAL).slice(stored.length);
+      expect(ofOtherClone).to.include('"type":"confirm"');
+      writeJournal(stored);
+      await report();
+      const upgraded = trial.read(JOURNAL);
+      await report();
+      expect(trial.read(JOURNAL)).to.equal(upgraded);
+      writeJournal(upgraded + ofOtherClone);
+      expect(countConfirmations()).to.equal(1);
+    });
+
+    it('is taken up when the old clone is merged after the upgrade', async () => {
+      const lines = trial.read(JOURNAL).trimEnd().split('\n');
+      writeJournal(`${lines.slice(0, -1).join('\n')}\n`);
+      await report();
+      expect(status()).to.include(MATCHED);
+      writeJournal(`${trial.read(JOURNAL)}${lines.at(-1)}\n`);
+      enrolNamesake();
+      await report();
+      expect(totalOf('s1')).to.equal(POINTS);
+    });
+
+    it('is undone together with its owner', async () => {
+      await report();
+      const refusal = await undo(3).catch((error: Error) => error.message);
+      expect(refusal).to.equal('change 3 only completes change 2: undo that');
+      await undo(2);
+      expect(status()).to.include(MATCHED);
+      expect(countConfirmations()).to.equal(0);
+    });
+  });
+});
