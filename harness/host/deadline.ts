@@ -2,16 +2,18 @@
  * A limit on the real time that another process takes, which stands still while it waits for us.
  *
  * There are tens of thousands of answers, and none takes long. So nothing is set and cleared for
- * each: one timer looks at the clock now and then, at the latest when the limit may be over.
+ * each: one timer looks at the clock at every tick, and when the limit may be over.
  * Promises: with all waiting, no more than three times the limit passes, so that a process cannot
  * buy time by asking slow questions. It keeps nobody's process alive.
- * Read next: process-host.ts.
+ * Read next: awake-clock.ts; process-host.ts.
  */
+import {AwakeClock, TICK_MS} from './awake-clock';
 
 /** Of the limit, waiting included. */
 const WHOLE = 3;
 
 export class Deadline {
+  private readonly clock = new AwakeClock();
   private timer: NodeJS.Timeout | undefined;
   /** Undefined while nothing is waited for. */
   private startedAt: number | undefined;
@@ -22,7 +24,7 @@ export class Deadline {
   constructor(private readonly limitMs: number, private readonly expire: () => void) {}
 
   start(): void {
-    this.startedAt = this.resumedAt = performance.now();
+    this.startedAt = this.resumedAt = this.clock.nowMs();
     this.ownMs = 0;
     this.timer ??= this.lookIn(this.limitMs);
   }
@@ -30,13 +32,13 @@ export class Deadline {
   /** The other side waits for us. */
   pause(): void {
     if (this.resumedAt === undefined) return;
-    this.ownMs += performance.now() - this.resumedAt;
+    this.ownMs += this.clock.nowMs() - this.resumedAt;
     this.resumedAt = undefined;
   }
 
   resume(): void {
     this.pause();
-    this.resumedAt = performance.now();
+    this.resumedAt = this.clock.nowMs();
   }
 
   stop(): void {
@@ -44,7 +46,7 @@ export class Deadline {
   }
 
   private lookIn(ms: number): NodeJS.Timeout {
-    return setTimeout(() => this.look(), Math.ceil(ms)).unref();
+    return setTimeout(() => this.look(), Math.min(Math.ceil(ms), TICK_MS)).unref();
   }
 
   private look(): void {
@@ -56,7 +58,7 @@ export class Deadline {
   }
 
   private leftMs(startedAt: number): number {
-    const now = performance.now();
+    const now = this.clock.nowMs();
     const ownMs = this.ownMs + (this.resumedAt === undefined ? 0 : now - this.resumedAt);
     return Math.min(this.limitMs - ownMs, startedAt + WHOLE * this.limitMs - now);
   }

@@ -5,7 +5,6 @@
  * folder. The copy is named by a digest of its sources, so an edit always gets a new build.
  * Read next: languages.ts; home-program.ts.
  */
-import {spawnSync} from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -16,6 +15,7 @@ import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {copyFolder} from '../system/copy-folder';
 import {rename} from '../system/held-files.js';
+import {spawnWithLimit} from '../system/limited-spawn';
 import {progress} from '../system/progress';
 import {removeFolder} from '../system/remove-folder.js';
 import {decodeSavedText} from '../system/saved-text';
@@ -161,10 +161,9 @@ function tryBuild(
   // The copy belongs to no workspace of Go, even if a folder above it has one.
   const goVariables = tool === 'go' ? {...hostGoTarget(), GOWORK: 'off'} : {};
   progress.show('Building');
-  const {status, error, stdout, stderr} = spawnSync(tool, [...options, ...words], {
+  const {status, error, stdout, stderr} = spawnWithLimit(tool, [...options, ...words], {
     cwd: folder,
     env: {...process.env, ...utf8Locale(), ...BUILD_VARIABLES, ...goVariables},
-    encoding: 'utf8',
     timeout: BUILD_MINUTES * 60_000,
   });
   if (status === 0) return undefined;

@@ -7,6 +7,7 @@
  * Read next: program-host.ts.
  */
 import type {ChildProcess} from 'node:child_process';
+import {startLimit} from '../host/awake-clock';
 import {ProgramDied} from '../host/box';
 import type {DeathCause} from '../host/box';
 import {Deadline} from '../host/deadline';
@@ -87,7 +88,8 @@ export class LinePipe {
         this.exited(child.signalCode ?? `exit code ${child.exitCode}`);
         resolve();
       };
-      child.on('close', exited).on('exit', () => setTimeout(exited, CLOSE_WAIT_MS).unref());
+      child.on('close', exited);
+      child.on('exit', () => startLimit(CLOSE_WAIT_MS, exited, {keepsAlive: false}));
     }).then(() => started.gone);
     this.ended.catch(() => undefined);
   }

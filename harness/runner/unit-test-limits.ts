@@ -3,7 +3,6 @@
  *
  * Promises: a loop that does not end fails its test, with the student's line, and the other tests
  * still run. Stacks have the right lines under nyc too, and quote the student's line.
- * No test times out while a debugger is attached.
  * A rejected promise that nobody awaits fails its test (unit-test-rejections.ts).
  * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
  */
@@ -23,6 +22,7 @@ import {isTestSource} from '../system/source-names';
 import {removeFakeClock, runOnRealClock, suspendFakeClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
+import {MochaTimeouts} from './mocha-timeouts';
 import {isDeclaredLate} from './run-guard';
 import {UnitTestRejections} from './unit-test-rejections';
 
@@ -34,8 +34,6 @@ interface Compiling {
   _compile(code: string, file: string, ...others: readonly unknown[]): unknown;
 }
 
-type Timeout = (this: Mocha.Runnable, ...values: unknown[]) => unknown;
-
 interface UnitTestHooks extends RootHookObject {
   readonly beforeAll: Mocha.Func;
   /** A caller that has hooks of its own adds them to these. */
@@ -44,7 +42,7 @@ interface UnitTestHooks extends RootHookObject {
 }
 
 const limit = new WorkLimit(throwEndless);
-const liftedPrototypes = new WeakSet<object>();
+const timeouts = new MochaTimeouts();
 const countedFolders = new Set<string>();
 const watchRejections = computedOnce(() =>
   new UnitTestRejections(error => addQuote(error, [...countedFolders].at(-1)!)));
@@ -67,13 +65,14 @@ export function limitUnitTests(folder: string): UnitTestHooks {
   let resumeFakeClock: (() => void) | undefined;
   let rootTestCount = 0;
   return {
-    beforeAll: liftTimeoutsForDebugger,
+    beforeAll(this: Mocha.Context) { timeouts.install(this.runnable()); },
     beforeEach: [function unawaitedPromises(this: Mocha.Context, done) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
       if (test.scenario === undefined) done();
       else rejections.waitBeforeScenario(this.runnable(), done);
     }, function beginTest(this: Mocha.Context) {
       limit.beginStep();
+      timeouts.beginTest();
       const test: Mocha.Test & TestWithResult = this.currentTest!;
       if (test.scenario !== undefined) resumeFakeClock = runOnRealClock(test);
       else if (isLabExample(test.file ?? '')) resumeFakeClock = suspendFakeClock();
@@ -100,18 +99,6 @@ export function limitUnitTests(folder: string): UnitTestHooks {
         rejections.endRun(this.runnable(), done);
       });
     }],
-  };
-}
-
-/** Mocha reads a limit again when it is reached, so a debugger may attach at any time. */
-function liftTimeoutsForDebugger(this: Mocha.Context): void {
-  const hookPrototype: unknown = Object.getPrototypeOf(this.runnable());
-  const runnable = Object.getPrototypeOf(hookPrototype) as {timeout: Timeout};
-  if (liftedPrototypes.has(runnable)) return;
-  liftedPrototypes.add(runnable);
-  const {timeout} = runnable;
-  runnable.timeout = function timeoutUnlessDebugged(...values) {
-    return values.length === 0 && isDebugged() ? 0 : timeout.apply(this, values);
   };
 }
 

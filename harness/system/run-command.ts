@@ -7,6 +7,7 @@
  */
 import {spawn} from 'node:child_process';
 import path from 'node:path';
+import {startLimit} from '../host/awake-clock';
 import {IN_GROUP, endGroup} from './process-group';
 
 export interface Ran {
@@ -65,15 +66,15 @@ export function run(
   const end = (): void => endGroup(child);
   // Before anybody clears away the folder it runs in.
   process.prependOnceListener('exit', end);
-  const bound = minutesMost === undefined ? undefined : setTimeout(() => {
+  const cancelLimit = minutesMost === undefined ? null : startLimit(minutesMost * 60_000, () => {
     output.push(`\nIt did not end within ${minutesMost} minutes.\n`);
     end();
-  }, minutesMost * 60_000);
+  });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
     child.once('close', code => {
       process.off('exit', end);
-      clearTimeout(bound);
+      cancelLimit?.();
       const seconds = Math.round((Date.now() - begunAtMs) / 1_000);
       resolve({command, code, output: output.join(''), seconds});
     });

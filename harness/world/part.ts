@@ -35,6 +35,7 @@ export const part: Part = {
     'harness/system/cache-pruning.js': ['harness/host/register.js'],
   },
   nondeterministic: {
+    'harness/host/awake-clock.ts': 'It measures the real time for all limits.',
     'harness/host/cpu-meter.ts': 'It measures the CPU time of an input.',
     'harness/host/deadline.ts': 'It ends a process that no longer answers.',
     'harness/host/environment.ts': 'It builds the virtual Date of a box on the real one.',
@@ -50,7 +51,7 @@ export const part: Part = {
     'harness/system/kill-tree.ts': 'It waits for processes to halt.',
     'harness/system/process-mark.ts': 'Each process needs a unique mark.',
     'harness/system/progress-thread.js': 'It shows how long a command has been running.',
-    'harness/system/run-command.ts': 'It times and limits other programs.',
+    'harness/system/run-command.ts': 'It times other programs.',
     'harness/system/source-files.ts': 'It rereads files that were saved a moment ago.',
     'harness/system/when-free.ts': 'It waits for files that another program holds.',
   },

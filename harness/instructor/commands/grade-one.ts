@@ -9,6 +9,7 @@
  * Read next: grade-one-setup.ts; reports/formats/formats.ts.
  */
 import fs from 'node:fs';
+import {startLimit} from '../../host/awake-clock';
 import type {Grade} from '../points/grade';
 import type {OneReport} from '../reports/formats/formats';
 import {oneLine, withoutCommands} from '../reports/formats/plain-text';
@@ -109,9 +110,10 @@ function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Prom
 function withinTime(grading: Promise<Grade>, seconds: number | undefined): Promise<Grade> {
   if (seconds === undefined) return grading;
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(
-      () => reject(new OutOfTime(`grading took more than ${seconds} seconds`)), seconds * 1000);
-    void grading.then(resolve, reject).finally(() => clearTimeout(timer));
+    const expire = (): void => reject(new OutOfTime(`grading took more than ${seconds} seconds`));
+    // The platform also counts the grader's own work, which can block this thread for seconds.
+    const cancelLimit = startLimit(seconds * 1000, expire, {gapMsMax: 30_000});
+    void grading.then(resolve, reject).finally(cancelLimit);
   });
 }
 

@@ -6,6 +6,7 @@
 import {once} from 'node:events';
 import path from 'node:path';
 import type {Worker} from 'node:worker_threads';
+import {startLimit} from '../../host/awake-clock';
 import {startKitThread} from '../../system/kit-thread';
 import type {MarkedCode} from './marked-code';
 
@@ -57,10 +58,10 @@ export class MarkingThread {
   ): Promise<readonly MarkedCode[] | undefined> {
     const thread = this.thread ??= await startThread();
     const marked = await new Promise<readonly MarkedCode[] | undefined>(resolve => {
-      const timer = setTimeout(() => settle(undefined), DEADLINE_MS);
+      const cancelLimit = startLimit(DEADLINE_MS, () => settle(undefined));
       const fail = (): void => settle(undefined);
       const settle = (answer: readonly MarkedCode[] | undefined): void => {
-        clearTimeout(timer);
+        cancelLimit();
         thread.off('message', settle).off('error', fail).off('exit', fail);
         resolve(answer);
       };

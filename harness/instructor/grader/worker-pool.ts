@@ -10,6 +10,7 @@ import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {startLimit} from '../../host/awake-clock';
 import {IN_GROUP, endGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
@@ -208,7 +209,7 @@ class Worker {
   ask<Answer>(task: WorkerTask | ControlTask, patienceMs: number): Promise<Answer | Trouble> {
     return new Promise(resolve => {
       const settle = (answer: Answer | Trouble): void => {
-        clearTimeout(timer);
+        cancelLimit();
         this.child.off('message', settle).off('exit', died).off('error', failed);
         resolve(answer);
       };
@@ -221,8 +222,8 @@ class Worker {
       };
       const failed = (error: Error): void =>
         fail(`the process that grades it cannot start: ${error.message}`);
-      const timer = setTimeout(() => fail(`no grade within ${patienceMs / 60_000} minutes`),
-        patienceMs);
+      const cancelLimit =
+        startLimit(patienceMs, () => fail(`no grade within ${patienceMs / 60_000} minutes`));
       this.child.once('message', settle).once('exit', died).once('error', failed);
       this.tell(task);
     });

@@ -5,7 +5,7 @@ import {MarkingThread} from '../../../harness/instructor/exams/marking-thread';
 
 describe('the thread that marks submissions', () => {
   it('starts its deadline only when it is ready', async () => {
-    const clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout']});
+    const clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']});
     const thread = new MarkingThread();
     try {
       const marking = thread.mark([{texts: new Map(), lab: 3, objects: []}]);

@@ -5,6 +5,7 @@
  * fresh process. No process is started before there is a box for it.
  * Read next: run-tasks.ts.
  */
+import {AwakeClock} from '../../../host/awake-clock';
 import {HostDied, givenTo} from '../../../host/box';
 import type {BatchEffects, BoxInput, Host} from '../../../host/box';
 import {ProcessHost} from '../../../host/process-host';
@@ -23,15 +24,17 @@ export class RenewableHost implements Host {
   /** Batches under way, and since when nothing has been heard. */
   private underWay = 0;
   private silentSince = 0;
+  private readonly clock = new AwakeClock();
+  private readonly isWaiting = (): boolean => this.underWay > 0;
 
   /**
    * @param make starts a fresh process; one without a sandbox if absent.
-   * @param now real time in ms: the tests have their own.
+   * @param now the time awake in ms: the tests have their own.
    */
   constructor(
     private readonly make: () => Host = () => new ProcessHost(),
     private readonly budget?: ProcessBudget,
-    private readonly now = () => performance.now(),
+    private readonly now = () => this.clock.nowMs(),
   ) {}
 
   newBox(): number {
@@ -52,6 +55,7 @@ export class RenewableHost implements Host {
     });
     this.budget?.expectTime();
     if (this.underWay++ === 0) this.silentSince = this.now();
+    this.clock.tickWhile(this.isWaiting);
     try {
       return await host.step(inputs, expected);
     } catch (error) {

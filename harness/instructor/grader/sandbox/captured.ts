@@ -7,6 +7,7 @@
  */
 import type {ChildProcessByStdio} from 'node:child_process';
 import type {Readable, Writable} from 'node:stream';
+import {startLimit} from '../../../host/awake-clock';
 import {killTree} from '../../../system/kill-tree';
 
 export interface Captured {
@@ -35,8 +36,8 @@ export function capture(
     stopped ??= why;
     killTree(child);
   };
-  const timer = setTimeout(
-    () => stop(`took more than ${limits.deadlineMs / 1000} s`), limits.deadlineMs);
+  const cancelLimit =
+    startLimit(limits.deadlineMs, () => stop(`took more than ${limits.deadlineMs / 1000} s`));
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     if (stopped !== undefined) return;
     length += text.length;
@@ -46,17 +47,18 @@ export function capture(
   child.stdin.on('error', () => undefined).end(input);
   return new Promise((resolve, reject) => {
     const settle = (code: number | null, why?: string): void => {
-      clearTimeout(timer);
+      cancelLimit();
       stopped ??= why;
       resolve({output: pieces.join(''), code, ...stopped === undefined ? {} : {stopped}});
     };
     child.on('error', error => {
-      clearTimeout(timer);
+      cancelLimit();
       if (child.pid !== undefined) return;
       reject(new Error(`no process can be started: ${error.message}`, {cause: error}));
     });
     // Whatever else may hold the other end, it has nothing to say.
-    child.on('exit', () => setTimeout(() => child.stdout.destroy(), LEFTOVERS_MS).unref());
+    child.on('exit', () =>
+      startLimit(LEFTOVERS_MS, () => child.stdout.destroy(), {keepsAlive: false}));
     child.on('close', (code, signal) => settle(code,
       signal !== null || (code ?? 0) >= 128 ? 'took more time or memory than it may' : undefined));
   });

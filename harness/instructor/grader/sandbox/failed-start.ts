@@ -6,6 +6,7 @@
  * Read next: stage.ts, which throws it; ../control.ts, which reports it.
  */
 import type {ChildProcess} from 'node:child_process';
+import {startLimit} from '../../../host/awake-clock';
 import {LEFTOVERS_MS} from './captured';
 
 const STDERR_BYTES_MAX = 2_000;
@@ -32,7 +33,7 @@ export function readStderr(child: ChildProcess): Promise<string> {
     if (kept.length < STDERR_BYTES_MAX) kept = Buffer.concat([kept, Buffer.from(chunk)]);
   });
   // A process that it has left behind may hold the pipe open.
-  child.on('exit', () => setTimeout(() => stderr.destroy(), LEFTOVERS_MS).unref());
+  child.on('exit', () => startLimit(LEFTOVERS_MS, () => stderr.destroy(), {keepsAlive: false}));
   return new Promise(resolve => {
     stderr.on('close', () => resolve(kept.toString('utf8', 0, STDERR_BYTES_MAX)));
   });

@@ -11,7 +11,6 @@
  * confinement.ts also counts each sandbox's processes separately.
  * Read next: sandbox.ts.
  */
-import {spawnSync} from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -19,6 +18,7 @@ import path from 'node:path';
 import {readFolderDeep} from '../../../system/folder-entries';
 import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {rename} from '../../../system/held-files.js';
+import {spawnWithLimit} from '../../../system/limited-spawn';
 import {listProcFolder, ownPidNamespace, readProcFile} from '../../../system/proc-files';
 import {isRunning, markOfThisProcess} from '../../../system/process-mark';
 import {removeFolder, removeNow} from '../../../system/remove-folder.js';
@@ -244,7 +244,7 @@ function isOwned(folder: string): boolean {
  * @throws Error if that could not be tried. That there was none to kill is well.
  */
 export function endUser(user: number): void {
-  const {error} = spawnSync(findTool('setpriv'), [
+  const {error} = spawnWithLimit(findTool('setpriv'), [
     `--reuid=${user}`, `--regid=${user}`, '--clear-groups', findTool('kill'), '-KILL', '-1',
   ], {stdio: 'ignore', timeout: 10_000, env: {}, cwd: '/'});
   if (error === undefined) return;

@@ -5,18 +5,21 @@
  * because `flotilla run` allows a loop of any length.
  * Read next: file-loader.ts.
  */
+import {AwakeClock} from '../../../host/awake-clock';
 
 const BUSY_SECONDS_MAX = 10;
 const COUNTS_PER_CHECK = 1000;
 const PAUSE_CHECK_MS = 100;
 /** A student's test may replace the global clock. */
-const readClockMs = performance.now.bind(performance);
+const timers = {setTimeout, clearTimeout, performance};
 
 export class BusyLimit {
   count = 0;
   promises = 0;
   readonly countMax = COUNTS_PER_CHECK;
   readonly turnsMax = Infinity;
+  /** Only the checks read the clock, and in a slow loop they are seconds apart. */
+  private readonly clock = new AwakeClock({timers, gapMsMax: BUSY_SECONDS_MAX * 1000});
   private busySinceMs: number | undefined;
 
   /** @param onStop hears of the error even if the student's code catches it. */
@@ -26,8 +29,8 @@ export class BusyLimit {
 
   checkCall(): void {
     this.count = 0;
-    this.busySinceMs ??= readClockMs();
-    if (readClockMs() - this.busySinceMs < BUSY_SECONDS_MAX * 1000) return;
+    this.busySinceMs ??= this.clock.nowMs();
+    if (this.clock.nowMs() - this.busySinceMs < BUSY_SECONDS_MAX * 1000) return;
     const error = new Error(`Your code ran for ${BUSY_SECONDS_MAX} seconds without a pause, ` +
       'so it was stopped here. Does a loop never end?');
     this.onStop?.(error);
