@@ -4,7 +4,7 @@
  * Promises: a lab is named if the same failure would cap it in grading.
  * Read next: scenario/protection.ts; scenario/points.ts, which applies the cap.
  */
-import {capInWords, isSelfStudy, percent} from '../scenario/course';
+import {capInWords, percent} from '../scenario/course';
 import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {wrap} from '../world/text-layout';
@@ -12,12 +12,13 @@ import {wrap} from '../world/text-layout';
 const WIDTH = 100;
 
 /** @param results of labs that have this cap. */
-export function capLines(results: readonly ScenarioResult[], cap: number): readonly string[] {
+export function capLines(
+  results: readonly ScenarioResult[], cap: number, {hasCourse = true} = {},
+): readonly string[] {
   const labs = new Set<string>();
   for (const {lab, part} of results.filter(canLoseData)) labs.add(`${lab}${part?.letter ?? ''}`);
-  // A learner has no grading to prepare for, and hears of the cap only when it applies.
-  if (labs.size === 0) return isSelfStudy() ? [] : wrap(capInWords(cap), WIDTH);
+  if (labs.size === 0) return wrap(capInWords(cap), WIDTH);
   const share = `at most ${percent(cap)} of its points`;
-  const effect = isSelfStudy() ? `it earns ${share}` : `your course gives it ${share} in grading`;
+  const effect = hasCourse ? `your course gives it ${share} in grading` : `it earns ${share}`;
   return wrap(`While lab ${[...labs].join(' or ')} can lose data, ${effect}.`, WIDTH);
 }

@@ -5,7 +5,8 @@
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
  * Read next: load-report.ts; problem-lines.ts.
  */
-import {capInCourse, courseLines} from '../scenario/course';
+import {courseLines, isCourseCopy} from '../scenario/course';
+import {canLoseData, capAtHome} from '../scenario/home-score';
 import {failedToLoad, headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import type {CodeQuote} from './code-quote';
@@ -386,10 +387,12 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
 }
 
 function courseCapLines(results: readonly ScenarioResult[]): readonly string[] {
-  const capped = results.filter(({lab, points}) => points > 0 && capInCourse(lab) !== undefined);
-  if (capped.length === 0) return [];
+  const capped = results.filter(({lab, points}) => points > 0 && capAtHome(lab) !== undefined);
+  const hasCourse = isCourseCopy();
+  // Without a course there is no grading to prepare for, so the cap shows only when it applies.
+  if (capped.length === 0 || (!hasCourse && !capped.some(canLoseData))) return [];
   const {capLines} = require('./cap-lines') as typeof import('./cap-lines');
-  return capLines(capped, capInCourse(capped[0]!.lab)!);
+  return capLines(capped, capAtHome(capped[0]!.lab)!, {hasCourse});
 }
 
 function unwrittenLine({results, options}: Ending, failed: number): string[] {

@@ -14,12 +14,11 @@ import {sumPoints} from '../progress/standing';
 import {findStepNumber} from '../progress/units';
 import {isPostponedTest, isSkippedStep} from '../progress/ways';
 import {fullTitleOf} from '../report/scenario-list';
-import {capInCourse} from '../scenario/course';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {buildProgram} from '../programs/home-build';
 import {startProgramHost} from '../programs/home-program';
 import {gradedLanguage} from '../programs/own-language';
-import {canLoseData, listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
+import {canLoseData, capAtHome, listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
 import type {NamedLab} from '../scenario/labs';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -146,7 +145,7 @@ async function countLab(named: NamedLab, {store, ...options}: Counting): Promise
     points: roundPoints(pointsAtHome(chosen)),
     stepGains: listStepGainsAtHome(chosen),
     pointsMost: sumPoints(all),
-    cap: results.some(canLoseData) ? capInCourse(named.lab.number) : undefined,
+    cap: results.some(canLoseData) ? capAtHome(named.lab.number) : undefined,
     loop: loops.placeIn(named.lab.number),
   };
 }

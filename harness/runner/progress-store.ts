@@ -19,6 +19,7 @@ import {LAST_LAB_OF_SHORT_WAY, isLabOnShortWay} from '../progress/ways';
 import type {WayName} from '../progress/ways';
 import type {Look} from '../report/look';
 import {copySettings, isCourseCopy, pointsInCourse} from '../scenario/course';
+import {scoringHere} from '../scenario/home-score';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {defaultSubjectName, findReference, modulesOf, subjectFiles} from '../scenario/subject';
@@ -40,7 +41,7 @@ type ProgramSources = Pick<ServerProgram, 'folder' | 'sources'>;
 
 export class ProgressStore {
   readonly units = unitsOf(
-    [warmUp, ...allLabs()], page => readText(path.join(root, page)), copySettings().course);
+    [warmUp, ...allLabs()], page => readText(path.join(root, page)), scoringHere());
   readonly records = new Map<Unit, StoredRecord>();
   readonly warnings = new Set<string>();
   readonly folder: string;

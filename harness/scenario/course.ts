@@ -9,6 +9,8 @@ import {fileSystem, path, root} from '../host/surroundings';
 import type {Languages} from '../programs/languages';
 import {computedOnce} from '../system/computed-once';
 import type {Versions} from '../programs/versions';
+import type {ScoringRules} from './default-rules';
+import type {Lab} from './labs';
 import {weighPoints} from './points';
 
 export interface CourseLab {
@@ -139,4 +141,14 @@ export function versionsOfCourse(lab: number): Versions {
 
 export function languagesOfCourse(lab: number): Languages | undefined {
   return courseHere()[lab]?.languages;
+}
+
+/** A lab that no policy names has the points of its tests, under these rules. */
+export function scoreWithoutPolicy({number, points}: Lab, rules: ScoringRules): CourseLab {
+  const {safety: {labAtMost: cap = 1} = {}, stepPoints = []} = rules;
+  return {
+    points, share: 1, isWithoutPolicy: true,
+    ...cap < 1 && {cap},
+    ...stepPoints.includes(number) && {hasStepPoints: true},
+  };
 }

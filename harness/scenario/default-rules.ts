@@ -6,8 +6,8 @@
  * Read next: points.ts, which applies both; instructor/journal/graded-rules.ts.
  */
 import {allLabs} from './labs';
-import {USUAL_STEP_LABS} from './step-points';
-import {hasStepForEveryTest} from './test-step';
+import {DEFAULT_CAP} from './points';
+import {listDefaultStepLabs} from './test-step';
 
 export interface ScoringRules {
   /** The share of its points that a lab or a part keeps at most, if it harms data. */
@@ -15,8 +15,6 @@ export interface ScoringRules {
   /** In these labs, the public tests earn at least their step points. */
   readonly stepPoints?: readonly number[];
 }
-
-export const DEFAULT_CAP = 0.7;
 
 /**
  * Adds each rule that the policy omits, unless the term has gone without it so far.
@@ -31,7 +29,7 @@ export function withDefaultRules<Stated extends ScoringRules>(
   return {
     ...policy,
     ...getsCap && {safety: {labAtMost: DEFAULT_CAP}},
-    ...getsSteps && {stepPoints: listDefaultStepLabs()},
+    ...getsSteps && {stepPoints: listDefaultStepLabs(allLabs())},
   };
 }
 
@@ -50,10 +48,4 @@ function hasCap({safety}: ScoringRules): boolean {
 
 function hasSteps({stepPoints = []}: ScoringRules): boolean {
   return stepPoints.length > 0;
-}
-
-/** An instructor's kit may lack one of these labs, or have another in its place. */
-function listDefaultStepLabs(): readonly number[] {
-  const withSteps = allLabs().filter(hasStepForEveryTest).map(({number}) => number);
-  return USUAL_STEP_LABS.filter(number => withSteps.includes(number));
 }

@@ -3,17 +3,18 @@
  *
  * Read next: points.ts.
  */
+import {computedOnce} from '../system/computed-once';
 import {groupedBy} from '../system/grouped-by';
-import {capInCourse, hasStepPoints} from './course';
+import {capInCourse, copySettings, hasStepPoints, scoreWithoutPolicy} from './course';
 import type {Course} from './course';
 import type {ScenarioDefinition} from './definition';
-import {findLab} from './labs';
+import {allLabs, findLab} from './labs';
 import {headingOf} from './outcome';
 import type {LabName, ScenarioResult} from './outcome';
-import {addPoints, scorePart} from './points';
+import {DEFAULT_CAP, addPoints, scorePart} from './points';
 import type {PartScore, ScoredTest, StepGain} from './points';
 import {registry} from './registry';
-import {findStepOfTest} from './test-step';
+import {findStepOfTest, listDefaultStepLabs} from './test-step';
 
 /** A test that was chosen for a run, and got no verdict. */
 interface SkippedTest extends LabName {
@@ -21,6 +22,18 @@ interface SkippedTest extends LabName {
 }
 
 type ChosenTest = ScenarioResult | SkippedTest;
+
+/** The kit itself has no course, so it scores as a students' copy without a policy does. */
+export const scoringHere = computedOnce((): Course => {
+  const {role, course = {}} = copySettings();
+  if (role !== 'kit') return course;
+  const rules = {safety: {labAtMost: DEFAULT_CAP}, stepPoints: listDefaultStepLabs(allLabs())};
+  return Object.fromEntries(allLabs().map(lab => [lab.number, scoreWithoutPolicy(lab, rules)]));
+});
+
+export function capAtHome(lab: number): number | undefined {
+  return capInCourse(lab, scoringHere());
+}
 
 export function canLoseData({shown: {failure}}: ScenarioResult): boolean {
   if (failure === undefined) return false;
@@ -30,7 +43,7 @@ export function canLoseData({shown: {failure}}: ScenarioResult): boolean {
 }
 
 /** The tests may be of several labs, and only some of theirs. The sum is not rounded. */
-export function pointsAtHome(tests: readonly ChosenTest[], course?: Course): number {
+export function pointsAtHome(tests: readonly ChosenTest[], course = scoringHere()): number {
   let sum = 0;
   for (const ofPart of groupedBy(tests, headingOf).values()) {
     sum += scorePartAtHome(ofPart, course).earned;
@@ -39,7 +52,7 @@ export function pointsAtHome(tests: readonly ChosenTest[], course?: Course): num
 }
 
 export function listStepGainsAtHome(
-  tests: readonly ChosenTest[], course?: Course,
+  tests: readonly ChosenTest[], course = scoringHere(),
 ): readonly (StepGain & {readonly lab: number})[] {
   const withSteps = tests.filter(({lab}) => hasStepPoints(lab, course));
   return [...groupedBy(withSteps, headingOf).values()].flatMap(ofPart =>
@@ -51,7 +64,7 @@ export function listStepGainsAtHome(
  *
  * @param chosen has at least one test, and all are of the same lab or part.
  */
-function scorePartAtHome(chosen: readonly ChosenTest[], course?: Course): PartScore {
+function scorePartAtHome(chosen: readonly ChosenTest[], course: Course): PartScore {
   const name = chosen[0]!;
   const results = chosen.filter(test => 'verdict' in test);
   const cap = capInCourse(name.lab, course);

@@ -6,6 +6,8 @@
  */
 import type {StepFloor} from './step-points';
 
+export const DEFAULT_CAP = 0.7;
+
 export interface ScoredTest {
   readonly points: number;
   readonly verdict?: string;

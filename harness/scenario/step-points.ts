@@ -9,9 +9,6 @@
 import {groupedBy} from '../system/grouped-by';
 import type {ScoredTest} from './points';
 
-/** These labs have step points by default, because their last steps hold most points. */
-export const USUAL_STEP_LABS: readonly number[] = [3, 4, 5, 7];
-
 /** Empty functions pass the tests that expect no change, so a step pays only above this share. */
 const UNPAID_SHARE = 0.5;
 

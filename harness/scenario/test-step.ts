@@ -8,6 +8,9 @@
 import type {Lab} from './labs';
 import {headingOf} from './outcome';
 
+/** These labs have step points by default, because their last steps hold most points. */
+export const USUAL_STEP_LABS: readonly number[] = [3, 4, 5, 7];
+
 type StepTable = Lab['testsByStep'];
 
 export interface TitledTest {
@@ -43,4 +46,10 @@ function listSteps(table: StepTable, matches: (text: string) => boolean): readon
 /** True if the lab's tables give a step to every test, whatever its title. */
 export function hasStepForEveryTest(lab: Lab): boolean {
   return (lab.parts ?? [lab]).every(unit => findStepOfTitle(unit.testsByStep, '') !== undefined);
+}
+
+/** An instructor's kit may lack one of these labs, or have another in its place. */
+export function listDefaultStepLabs(labs: readonly Lab[]): readonly number[] {
+  const withSteps = labs.filter(hasStepForEveryTest).map(({number}) => number);
+  return USUAL_STEP_LABS.filter(number => withSteps.includes(number));
 }

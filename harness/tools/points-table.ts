@@ -5,8 +5,8 @@
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
  */
 import type {CaseResult, ResultsByCase} from '../../tests/kit/mutants/baselines/baseline';
-import {DEFAULT_CAP} from '../scenario/default-rules';
 import {percent} from '../scenario/course';
+import {DEFAULT_CAP} from '../scenario/points';
 import type {Protection} from '../world/lab-failure';
 import type {FullGrade} from './mutant-grades';
 

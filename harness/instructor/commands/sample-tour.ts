@@ -6,11 +6,11 @@
  * Read next: grade.ts; grader/make-samples.ts.
  */
 import {manualPage} from '../../cli/manual-page';
+import {DEFAULT_CAP} from '../../scenario/points';
 import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
 import {roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
-import {DEFAULT_CAP} from '../../scenario/default-rules';
 import {alignColumns, wrap} from '../../world/text-layout';
 import {troubleOf} from '../reports/remarks';
 import type {ProgressWords} from './grade-progress';

@@ -5,7 +5,8 @@
  * Promises: an unknown or doubtful name is refused in one line that says what would be right.
  * Read next: copy-files.ts.
  */
-import type {Course, CourseLab} from '../../scenario/course';
+import {scoreWithoutPolicy} from '../../scenario/course';
+import type {Course} from '../../scenario/course';
 import {withDefaultRules} from '../../scenario/default-rules';
 import type {ScoringRules} from '../../scenario/default-rules';
 import {
@@ -65,14 +66,9 @@ export function decideRules({rules}: Choice): ScoringRules {
 
 /** Says how a copy counts points. A lab that no policy names has its own points and the rules. */
 export function scoringOf(choice: Choice): Course {
-  const {safety: {labAtMost: cap = 1} = {}, stepPoints = []} = decideRules(choice);
-  const withoutPolicy = ({number, points}: Lab): CourseLab => ({
-    points, share: 1, isWithoutPolicy: true,
-    ...cap < 1 && {cap},
-    ...stepPoints.includes(number) && {hasStepPoints: true},
-  });
+  const rules = decideRules(choice);
   return Object.fromEntries(choice.labs.map(lab =>
-    [lab.number, choice.course?.[lab.number] ?? withoutPolicy(lab)]));
+    [lab.number, choice.course?.[lab.number] ?? scoreWithoutPolicy(lab, rules)]));
 }
 
 /** @throws UnknownLab */

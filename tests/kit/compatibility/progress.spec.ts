@@ -70,7 +70,7 @@ describe('the records of a learner on the short way', () => {
     copy.clean();
 
     expect(store.way).to.equal('short');
-    expect(standing).to.include({state: 'done', points: 14.6});
+    expect(standing).to.include({state: 'done', points: 14.7});
     expect(standing.postponedTests.map(({name}) => name)).to.deep.equal(['own-network']);
     expect(passedOnShortWay).to.deep.equal([2, 3, 4, 5, 6]);
   });

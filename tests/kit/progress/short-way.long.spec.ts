@@ -30,7 +30,7 @@ describe('a learner on the short way', () => {
     writeShortWaySolution(mine.path);
     const all = run('test');
     expect(all.code, all.out).to.equal(0);
-    expect(all.out).to.match(/139 passed, 1 postponed +14\.6 of 15 points/)
+    expect(all.out).to.match(/139 passed, 1 postponed +14\.7 of 15 points/)
       .and.match(/Congratulations.*cluster --lab 6.*what-is-left\.md.*test timing --step 4/s);
 
     const onShortWay = run('status').out;
@@ -59,7 +59,7 @@ describe('a learner on the short way', () => {
 
     expect(handIn('short', '1')).to.match(/Lab 1 log +5 of 8 {2}13 postponed on the short way\n/);
     expect(handIn('full', '1')).to.match(/Lab 1 log +5 of 8 {2}13 not written yet \(/);
-    expect(handIn('short', '3')).to.match(/14\.6 of 15 {2}1 postponed on the short way\n/);
+    expect(handIn('short', '3')).to.match(/14\.7 of 15 {2}1 postponed on the short way\n/);
   });
 
   it('is told on stderr which tests another reporter leaves out', () => {

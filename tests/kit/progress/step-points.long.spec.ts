@@ -25,8 +25,7 @@ import type {ScoredTest} from '../../../harness/scenario/points';
 import {registry} from '../../../harness/scenario/registry';
 import {describeScenario, resultOfRun} from '../../../harness/scenario/results';
 import {stepGainInWords} from '../../../harness/scenario/step-point-words';
-import {USUAL_STEP_LABS} from '../../../harness/scenario/step-points';
-import {findStepOfTest} from '../../../harness/scenario/test-step';
+import {USUAL_STEP_LABS, findStepOfTest} from '../../../harness/scenario/test-step';
 import {foundLab, foundScenario} from '../grade/run/made-grades';
 
 type Passes = (test: ScenarioDefinition, position: number) => boolean;

@@ -97,7 +97,7 @@ describe('a brief report', () => {
     expect(text).to.match(/^Problem 1 .*lose data.*\n.*\n {2}The claim of unsafe\.$/m);
     expect(text).to.match(/^3 other problems:\n {2}The claim of throws\. +test --id throws$/m);
     expect(text).to.not.match(/Problem 2|Play |Read /);
-    expect(text.split('\n').at(-5)).to.match(/^Next: +fix problem 1 \(see labs\//);
+    expect(text.split('\n').at(-6)).to.match(/^Next: +fix problem 1 \(see labs\//);
     expect(printed([STALLS])).to.not.include('lose data');
   });
 
