@@ -17,6 +17,7 @@ import type {LabAccount} from './lab-account';
 import type {LateHours} from './late-rule';
 import {isAwaitingTime} from './awaiting-time';
 import type {Reveal, Visibility} from './policy';
+import type {LabRefusal} from './refusals';
 
 /** Why a scenario did not pass. */
 export type Cause =
@@ -257,13 +258,6 @@ export interface StaffComment {
   /** Present if its author saw another submission than the one that counts. */
   readonly writtenOn?:
     'an earlier submission' | 'a submission that does not count' | 'a missing submission';
-}
-
-export interface LabRefusal {
-  readonly lab: number;
-  readonly reason: string;
-  /** ISO 8601. Only a resubmission with a known time has it. */
-  readonly submittedAt?: string;
 }
 
 export interface Grade {

@@ -5,8 +5,14 @@
  * Read next: reports/lab-states.ts.
  */
 import {definedFields} from '../../host/json';
-import type {LabRefusal} from './grade';
 import type {HandIn} from '../journal/hand-ins';
+
+export interface LabRefusal {
+  readonly lab: number;
+  readonly reason: string;
+  /** ISO 8601. Only a resubmission with a known time has it. */
+  readonly submittedAt?: string;
+}
 
 /** @param handIns one student's, in the order in which they were graded. */
 export function findRefusals(

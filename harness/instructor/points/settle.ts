@@ -44,7 +44,7 @@ export interface Unsettled extends DueFor {
   readonly isCourse?: boolean;
   /** True for a sender whose other work is unknown. She lacks no exam, and has no days left. */
   readonly hasNoTerm?: boolean;
-  /** By default the dates of files count in no lab. */
+  /** The dates of files count in no lab without it. */
   readonly acceptsFileTimes?: FileTimesTest;
   /** The student's lines in the lists of an exam and a hunt. */
   readonly answers?: AnswersByKind;

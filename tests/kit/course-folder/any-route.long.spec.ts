@@ -13,7 +13,7 @@ import fc from 'fast-check';
 import sinon from 'sinon';
 import {
   expectEqualOutcomes, expectModelCells, follow, inGrowingDownloads, inOneDownload, oneAtATime,
-  semesters, withKill,
+  semesters, withFileTimesLater, withKill,
 } from './drawn-arrivals';
 import {describeFacts, directSteps, routes} from './drawn-routes';
 import type {Route} from './drawn-routes';
@@ -175,6 +175,14 @@ describe('any way to cut the same uploads into downloads', () => {
         expectModelCells(expected, platform, semester);
       }), {...randomRuns({usual: 1, full: 6}), seed: SEED + PLATFORMS.indexOf(platform)}));
   }
+
+  it('gives the same if the dates of files are accepted after each grading', () =>
+    fc.assert(fc.asyncProperty(semesters, async semester => {
+      const folders = PLATFORMS.find(({title}) => title === 'folders')!;
+      const outcome = await follow(folders, semester, withFileTimesLater);
+      expectEqualOutcomes(outcome, await follow(folders, semester, inOneDownload), 'that route');
+      expectModelCells(outcome, folders, semester);
+    }), {...randomRuns({usual: 1, full: 12}), seed: SEED}));
 
   it('keeps an item about a student whom a later worksheet has without a submission', async () => {
     const semester = fc.sample(semesters, {seed: 38, numRuns: 2, unbiased: true})[1]!;

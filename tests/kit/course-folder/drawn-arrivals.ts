@@ -8,6 +8,7 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
 import {runGrading} from '../../../harness/instructor/commands/grade';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
@@ -33,6 +34,8 @@ interface Grading {
   readonly labs?: string;
   /** The grading is killed once it has recorded this many submissions. */
   readonly killedAfter?: number;
+  /** If so, the grading lacks --file-times, and `course report` gets it afterwards. */
+  readonly isDatedLater?: boolean;
 }
 
 /** Cuts a round into gradings. @param earlier has the lab's uploads of earlier rounds. */
@@ -48,6 +51,9 @@ export const oneAtATime: Route = (round, earlier) =>
 
 export const withKill: Route = (round, earlier) => inOneDownload(round, earlier)
   .flatMap(grading => [{...grading, killedAfter: 1}, grading]);
+
+export const withFileTimesLater: Route = (round, earlier) =>
+  inOneDownload(round, earlier).map(grading => ({...grading, isDatedLater: true}));
 
 /** @param mayBeLate is false for a round that has resubmissions after it. */
 function drawRound(lab: number, firstHour: number, {mayBeLate = true} = {}) {
@@ -99,7 +105,8 @@ export class PlatformCourse extends TrialCourse {
     const folder = `download-${this.downloadCount}`;
     const options = await writeUploads(this, this.platform, folder, uploads);
     this.downloadCount++;
-    const request = {...options, labs, download: this.at(folder), anyway: true, fileTimes: true};
+    const fileTimes = grading.isDatedLater !== true;
+    const request = {...options, labs, download: this.at(folder), anyway: true, fileTimes};
     const pool = fakePool({}, judge);
     let recorded = 0;
     const run: typeof pool.run = (tasks, orders, onAnswer) => pool.run(tasks, orders, (...told) => {
@@ -131,7 +138,11 @@ export async function follow(
     for (const [position, round] of semester.rounds.entries()) {
       const earlier = semester.rounds.slice(0, position).flat()
         .filter(({lab}) => lab === round[0]!.lab);
-      for (const grading of route(round, earlier)) await trial.give(grading);
+      for (const grading of route(round, earlier)) {
+        await trial.give(grading);
+        const request = {labs: String(round[0]!.lab), fileTimes: true};
+        if (grading.isDatedLater) await printedBy(() => reportCourse(trial.open(), request));
+      }
     }
     // Only some routes have a download of the class, so each one confirms its zeros.
     await trial.confirmMissing();

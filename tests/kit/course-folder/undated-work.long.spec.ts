@@ -83,7 +83,7 @@ describe('work without a hand-in time', () => {
       expect(cellsOfAda()).to.equal('8,,,8');
     });
 
-    it('does not wait if no time could change its points', async () => {
+    it('does not wait if it earns nothing, or less than punctual work', async () => {
       await grade('class', {at: handedInOn(0)});
       trial.handIn('again/s100', 5, {day: 3});
       trial.handIn('again/s102', 0, {day: 3});
@@ -176,7 +176,7 @@ describe('work without a hand-in time', () => {
       expect(rowOfAda('totals.csv')['note']).to.equal('');
     });
 
-    it('is put in order by its files, and worse work after the due date costs nothing', async () => {
+    it('is put in order by its files, and worse work after the deadline is harmless', async () => {
       trial.handIn('first/s100', 9);
       await grade('class');
       await grade('first');
