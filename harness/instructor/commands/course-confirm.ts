@@ -37,7 +37,9 @@ export async function courseConfirmCommand(
 export function confirmItems(course: CourseFolder, words: readonly string[]): void {
   const codes = [...new Set(words.map(word => word.toLowerCase().replace(/^\[|\]?,?$/g, '')))];
   const journal = new CourseJournal(course);
-  const change = new CourseChange(course, {journal, reporting: keepUploads(course, journal)});
+  const reporting = keepUploads(course, journal);
+  const files = {...reporting.files};
+  const change = new CourseChange(course, {journal, reporting: {...reporting, files}});
   const grades = change.journal.currentGrades();
   const matters = findAllMatters(course, grades);
   recordOnce(change.journal.file, {
@@ -47,7 +49,12 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
       const items = [...new Map(all.map(item => [JSON.stringify(item), item])).values()];
       change.record({...newActAfter(grades.acts, {type: 'confirm', items, codes}), id});
     },
-    finish: act => change.finish(change.record(), `${actInWords(act)}.`, findScope(act, grades)),
+    finish(act) {
+      const after = change.record();
+      // Confirmed missing work is a 0, which the filled-in worksheet lacks.
+      if (movesSince(change.before, after).lines.length > 0) files.keepsWorksheet = false;
+      change.finish(after, `${actInWords(act)}.`, findScope(act, grades));
+    },
   });
 }
 

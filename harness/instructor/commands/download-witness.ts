@@ -15,7 +15,6 @@ import {splitRow} from '../people/people';
 import type {Person} from '../people/register';
 import {isOfClass} from '../points/class-download';
 import type {ClassGrades} from '../points/class-grades';
-import {isInClass} from '../points/missed-labs';
 import {joinSettings} from '../points/settle';
 import type {Setup} from './grade-setup';
 import {bringsWitness} from './missing-work';
@@ -44,7 +43,7 @@ function findAbsence(lab: number, download: Download, grades: ClassGrades): Abse
   let senderCount = 0;
   for (const member of line.members.filter(({handedInNothing}) => handedInNothing !== true)) {
     const owners =
-      people.ownersBehind(member, line, [lab]).filter(owner => isInClass(owner, people));
+      people.ownersBehind(member, line, [lab]).filter(owner => !people.isUnlisted(owner));
     if (owners.some(owner => !present.has(owner))) senderCount++;
     for (const owner of owners) present.add(owner);
   }
@@ -64,5 +63,5 @@ function listDue(lab: number, {line, atMs}: Download, grades: ClassGrades): read
     .filter(row => !joinSettings(reach.settingsFor(row)).excused?.includes(lab))
     .filter(row => grades.findDeadlineMs(row, lab) < atMs)
     .flatMap(row => row.people)
-    .filter(person => isInClass(person, people) && !excused.has(person));
+    .filter(person => !people.isUnlisted(person) && !excused.has(person));
 }

@@ -24,7 +24,7 @@ import {dueDatesIn, worthOf} from '../points/policy';
 import {MISSING_WORK, Witnesses} from '../points/witnesses';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, offerConfirmation, summarizeItems} from '../reports/matters';
+import {asRepeated, IN_TEXT, offerConfirmation, summarizeItems} from '../reports/matters';
 
 const WORDS =
   ['student has no submission and no 0', 'students have no submission and no 0'] as const;
@@ -34,21 +34,23 @@ interface Overdue {
   readonly row: Row;
   readonly deadlineMs: number;
   readonly isWithdrawn: boolean;
+  /** Her row in Moodle's worksheets, or a partner's that stands in the way of her 0. */
+  readonly entry?: WorksheetEntry | undefined;
 }
 
 export function findMissingWork(grades: ClassGrades): readonly Matter[] {
   return grades.labs.flatMap(({lab}) => {
-    const students = listUnwitnessed(lab, grades);
+    const students = withMoodleRows(listUnwitnessed(lab, grades), lab, grades);
     if (students.length === 0) return [];
     const items = students.map(student =>
       ({shown: labelOf(student), submission: student.row.name, labs: [lab]}));
     const text = `No submission for lab ${lab}, and no 0 yet. ${explain(students, lab, grades)}. ` +
       `If they have handed in nothing, give them 0 with: ${HOW_TO_CONFIRM}`;
     // A new deadline makes a new item, because the earlier confirmation came before it.
-    const facts = [...new Set(students.map(({deadlineMs}) => deadlineMs))].sort();
+    const facts = students.map(({deadlineMs, entry}) => `${deadlineMs} ${entry?.state}`).sort();
     const doubt = {kind: MISSING_WORK, lab, people: students.map(({person}) => person), facts};
-    const matter = {text, remedy: IN_TEXT, isRepeated: true, ...summarizeItems(items, WORDS)};
-    return offerConfirmation(matter, doubt, grades);
+    const matter = {text, remedy: IN_TEXT, ...summarizeItems(items, WORDS)};
+    return asRepeated(offerConfirmation(matter, doubt, grades));
   });
 }
 
@@ -68,23 +70,29 @@ function listUnwitnessed(lab: number, grades: ClassGrades): readonly Overdue[] {
   });
 }
 
+function withMoodleRows(
+  students: readonly Overdue[], lab: number, {acts, people}: ClassGrades,
+): readonly Overdue[] {
+  if (students.length === 0) return [];
+  const entries = findMoodleEntries(acts, people, lab);
+  return students.map(student => {
+    const partners = people.teams.teamOf(student.person, lab)?.members ?? [];
+    const other = [student.person, ...partners].flatMap(member => entries.get(member) ?? [])
+      .find(entry => !saysNoSubmission(entry));
+    return {...student, entry: other ?? entries.get(student.person)};
+  });
+}
+
 function labelOf({person, row}: Overdue): string {
   return studentLabel(person, row.names);
 }
 
-function explain(students: readonly Overdue[], lab: number, grades: ClassGrades): string {
-  const {acts, people} = grades;
+function explain(students: readonly Overdue[], lab: number, {acts}: ClassGrades): string {
   if (listWorksheets(acts, lab).length === 0) {
     return 'No download of the whole class has come since the deadline of: ' +
       `${nameList(students.map(labelOf))}. Grade a fresh one`;
   }
-  const entries = findMoodleEntries(acts, people, lab);
-  const byReason = groupedBy(students, ({person}) => {
-    const partners = people.teams.teamOf(person, lab)?.members ?? [];
-    const other = [person, ...partners].flatMap(member => entries.get(member) ?? [])
-      .find(entry => !saysNoSubmission(entry));
-    return describeRow(other ?? entries.get(person));
-  });
+  const byReason = groupedBy(students, ({entry}) => describeRow(entry));
   return [
     ...[...byReason].map(([reason, own]) => `${reason}: ${nameList(own.map(labelOf))}`),
     'Grade their work, or give a fresh worksheet of all participants with --moodle',

@@ -14,7 +14,7 @@ interface DownloadCounts {
   readonly senderCount: number;
   /** The students who were due, and not excused. */
   readonly dueCount: number;
-  /** Those of them for whom the download has nothing. */
+  /** The due students for whom the download has nothing. */
   readonly lackingCount: number;
 }
 

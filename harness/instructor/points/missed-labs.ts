@@ -40,11 +40,6 @@ export function findStrictLabs(
     .filter(lab => !hidden.includes(lab));
 }
 
-/** Without a class list, the class is everybody who has handed in. */
-export function isInClass(person: Person, {listed}: People): boolean {
-  return listed.size === 0 || listed.has(person);
-}
-
 export function findWaiting(
   runs: readonly RunLine[], handIns: HandIns, people: People,
 ): readonly Waiting[] {
