@@ -143,7 +143,7 @@ function findIgnoredWorksheets(grades: ClassGrades): readonly Matter[] {
       headline: '1 worksheet was ignored', labs,
     };
     const facts = [act.id, ignoredWorksheet].flat();
-    return offerConfirmation(matter, {kind: 'ignored worksheet', facts}, grades);
+    return offerConfirmation(matter, {kind: 'ignored worksheet', lab: labs[0], facts}, grades);
   });
 }
 
@@ -213,7 +213,7 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
     const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
       matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
-        {kind, facts: [labs, source, notes]}, grades));
+        {kind, lab: labs[0], facts: [labs, source, notes]}, grades));
     return [
       ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
       ...findLeftBehind(act, finding, grades).map(ofLabs),

@@ -107,8 +107,10 @@ export function findOpen(
     people.length === 0 || areSamePeople(findNamed(stored, grades.people), [...new Set(people)]));
   if (isRecorded === true || text.includes(code)) return undefined;
   const formerText = holders === undefined ? text : joinTexts(holders);
-  const isFormer = formerText !== '' && [[kind, ...facts], [kind, lab, ...facts], ...former]
-    .some(values => formerText.includes(hashCode(values)));
+  // Some doubts had no lab before schema 12.
+  const usual = [[kind, ...facts], [kind, lab, ...facts], [kind, [], undefined, facts]];
+  const isFormer = formerText !== '' &&
+    [...usual, ...former].some(values => formerText.includes(hashCode(values)));
   return isFormer ? undefined : {code, confirms: [item]};
 }
 

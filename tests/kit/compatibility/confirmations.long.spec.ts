@@ -45,6 +45,19 @@ describe('a stored confirmation', () => {
     trial.write('course/students.csv', `${trial.read('students.csv')}s3,Kim Lee\n`);
   }
 
+  it('has its owner, its 0 and its ignored worksheet in a course of schema 12', async () => {
+    await unpackCourse('schema-12', 'matches.tar.br');
+    const listMissed = (): readonly unknown[] =>
+      currentGrades(trial.open()).grades.flatMap(({missed = []}) => missed);
+    expect(listMissed()).to.deep.equal([2]);
+    expect(status()).not.to.include('course confirm');
+    await undo(currentGrades(trial.open()).acts.length);
+    expect(listMissed()).to.deep.equal([]);
+    expect(status()).to.include('repeats an earlier one');
+    enrolNamesake();
+    expect(totalOf('s1')).to.equal(POINTS);
+  });
+
   describe('of a match in a course of 0.11.0', () => {
     beforeEach(() => unpackCourse('6626916c', 'matches.tar.br'));
 
