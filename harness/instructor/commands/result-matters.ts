@@ -9,13 +9,13 @@ import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, findOpen} from '../points/confirmations';
+import {findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, offerConfirmation, summarizeItems,
+  asRepeated, IN_TEXT, listingMatter, offerConfirmation, summarizeItems,
 } from '../reports/matters';
 import {findCanvasExtensions} from './canvas-extensions';
 import {findOutranked, findTimeMatters} from './course-notes';

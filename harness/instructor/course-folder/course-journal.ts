@@ -135,7 +135,8 @@ export class CourseJournal {
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
       const lists = ownerChanges.length === 0
         ? edits : edits.map(edit => ({...edit, hasNewOwners: true as const}));
-      const lines = [...state.listUpgrades(), ...lists, act, list].filter(line => line !== undefined);
+      const lines =
+        [...state.listUpgrades(), ...lists, act, list].filter(line => line !== undefined);
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
       try {

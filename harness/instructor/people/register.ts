@@ -191,7 +191,7 @@ interface Keys {
 
 function keysOfEach(sighting: Sighting): readonly Keys[] {
   const {submission, students, account, byPlatform, confirmed} = sighting;
-  // The same name may be matched in another lab, and that must not decide a dispute.
+  // A match of this name in another lab must not decide a dispute.
   const kind = confirmed === 'disputed' ? confirmed : 'submission';
   const byName = submission === '' ? [] : [`${kind} ${submission}`];
   if (students.length === 0) {

@@ -1,5 +1,5 @@
 /**
- * What staff have confirmed with any release keeps counting.
+ * A confirmation from any release keeps counting.
  *
  * Read next: make/matches.ts, which says who handed in what.
  */

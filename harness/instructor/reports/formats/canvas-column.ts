@@ -8,11 +8,9 @@
 import {allLabs} from '../../../scenario/labs';
 import type {Grade} from '../../points/grade';
 import {worthOf} from '../../points/policy';
-import {summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
-import {isExcused} from './cells';
-import {listed, surePoints} from './match-students';
+import {surePoints} from './match-students';
 import type {CanvasColumn, ReportContext} from './report-maker';
 import {EXCUSED, hasOtherMark, numberInCell, staysDifferent, toItem} from './upload';
 import type {Cell, Upload} from './upload';
