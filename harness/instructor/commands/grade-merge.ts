@@ -11,6 +11,7 @@ import path from 'node:path';
 import {studentsOf} from '../points/grade';
 import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
+import type {ActLine} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
 import {findGradedRules, findTermJournal, isDefaultPolicy} from '../journal/graded-rules';
 import {hasGradingBeforeSchema8} from '../journal/former-rules';
@@ -79,7 +80,7 @@ async function mergeAndLeave(
       ? acceptFileTimes(merge(sources, {...from, outFolder}), labs) : undefined;
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     for (const note of notesOnFolders(sources, first)) print(tidy(note, reporting.look));
-    keep(file, sources, {from, lines: accepting === undefined ? lines : [...lines, accepting]});
+    keep(file, sources, {from, lines, accepting});
     const {notes, missingShards} = first;
     const isWhole = lines.length === 0 && from === asked && accepting === undefined &&
       !first.handIns.acts.some(({type}) => type === 'undo' || type === 'forget');
@@ -141,14 +142,17 @@ function notesOnFolders(sources: readonly string[], {handIns}: Merged): readonly
 
 /** Writes all that was merged, and the policy, into one journal. */
 function keep(
-  file: string, sources: readonly string[], {from, lines}: {
+  file: string, sources: readonly string[], {from, lines, accepting}: {
     readonly from: PolicyFrom | undefined; readonly lines: readonly JournalLine[];
+    /** The act for --file-times. An undo of the merge takes it back. */
+    readonly accepting: ActLine | undefined;
   },
 ): void {
   const act = newAct({type: 'merge'});
   const unlock = lockResults(file);
   try {
-    gatherInto(file, sources, lines, act);
+    const stamped = accepting === undefined ? [] : [{...accepting, merge: act.id}];
+    gatherInto(file, sources, [...lines, ...stamped], act);
     bringKeptFiles(file, sources);
     addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
       .filter(({handedInNothing}) => handedInNothing === true), act);

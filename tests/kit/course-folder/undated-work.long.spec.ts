@@ -201,7 +201,7 @@ describe('work without a hand-in time', () => {
   });
 
   it('waits without a course, until a merge brings a roster or --file-times', async () => {
-    const [out, other] = [trial.at('results'), trial.at('other')];
+    const out = trial.at('results');
     await gradeWithFake(setUp(trial.at('class'), {out, lab: ['1']}));
     const policy = trial.write('late.json', JSON.stringify({...RULE, ...dueDates(dueOn(0))}));
     const merge = (...words: string[]): string =>
@@ -210,8 +210,10 @@ describe('work without a hand-in time', () => {
       classGradesInFolder(folder)!.grades.map(own => gradebookPoints(own));
     expect(merge('--out', out)).to.include('wait for a hand-in time');
     expect(totals(out)).to.deep.equal([undefined, undefined]);
-    merge('--out', other, '--file-times');
-    expect(totals(other)).to.deep.equal([6, 7]);
+    merge('--out', out, '--file-times');
+    expect(totals(out)).to.deep.equal([6, 7]);
+    flotilla(['grade', 'undo', '--out', out]);
+    expect(totals(out)).to.deep.equal([undefined, undefined]);
     const times = trial.write('times.csv', `file,submitted_at\ns100,${handedInOn(0)}\n`);
     merge('--out', out, '--roster', times);
     expect(totals(out)).to.deep.equal([8, undefined]);
