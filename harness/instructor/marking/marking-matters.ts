@@ -14,7 +14,7 @@ import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
 import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
-import {listClassRows} from '../reports/anonymous-view';
+import {isWaitingSender, listClassRows} from '../reports/anonymous-view';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
@@ -137,7 +137,8 @@ function findColumnGaps(grades: ClassGrades): readonly Matter[] {
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
     const lab = grades.run.policy.columns?.[name]?.lab;
     const unmarked = listSheetStudents(grades)
-      .filter(({grade}) => lab === undefined || rows.hasRow(grade, lab))
+      .filter(({grade}) => (lab === undefined ? !grade.isUnlisted : rows.hasRow(grade, lab)))
+      .filter(({grade}) => !isWaitingSender(grade))
       .filter(({grade}) => lab === undefined || grade.excused?.includes(lab) !== true)
       .filter(({grade}) => columnPoints(grade, name) === undefined);
     if (unmarked.length === 0) return [];

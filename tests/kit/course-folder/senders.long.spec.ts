@@ -135,7 +135,8 @@ describe('a sender', () => {
       expect(trial.read('results/moodle.csv')).to.include('s104').and.not.include('Lab 2');
     });
 
-    const REVEALS = {
+    /** Each gives a student's submission and its file, first without her name and then with it. */
+    const REVEALS: Record<string, (n: number) => readonly (readonly [string, string])[]> = {
       Moodle: (n: number) => [`Participant_${601 + n}`, `${NAMES[n]}_${601 + n}`]
         .map(who => [onMoodle(who), `${onMoodle(who)}/work.zip`] as const),
       Canvas: (n: number) => [`anon_x${n}Yab`, ['lovelaceada_4100', 'moogben_4101'][n]!]
