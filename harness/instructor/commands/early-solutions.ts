@@ -9,6 +9,7 @@
 import {FINISHED} from '../../protocols/given-files';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import {choiceBehind} from '../handout/carried-choice';
 import {huntedIn, isUnlocked, listUnhuntedLabs, neededFiles} from '../handout/choice';
@@ -79,7 +80,7 @@ export function refuseSolutionsOnSite(choice: Choice): void {
   const labs = writeLabRanges([...choice.labs, ...listMissingLabs(choice, [])]);
   throw new WrongUse('the site was not made, because every visitor would get the compiled ' +
     `solution of ${nameLabs(omitted)}, which your labs run on. ${LATE_WORK} ` +
-    `To include the earlier labs, use --labs ${labs}`);
+    `To include the earlier labs, use ${shellOption('--labs', labs)}`);
 }
 
 /** Returns the labs that a later command must name to add the missing hunts, such as '1,3-4'. */

@@ -139,7 +139,9 @@ describe('a site without a release', () => {
   const ADVISED = [['4', '1-4'], ['1,3', '1-3'], ['13', '1-7,13']] as const;
   for (const [labs, advised] of ADVISED) {
     it(`stops at --labs ${labs}, and points to --labs ${advised}`, () => {
-      expect(() => refuseSolutionsOnSite(choose(labs))).to.throw(WrongUse, `--labs ${advised}`);
+      // PowerShell splits a bare word at its commas.
+      const word = advised.includes(',') ? `"${advised}"` : advised;
+      expect(() => refuseSolutionsOnSite(choose(labs))).to.throw(WrongUse, `--labs ${word}`);
       expect(() => refuseSolutionsOnSite(choose(advised))).to.not.throw();
     });
   }
