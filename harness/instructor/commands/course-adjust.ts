@@ -150,7 +150,8 @@ function readList(
   if (table.columnOf(TITLES.key) >= 0) {
     throw new WrongUse(`${file} is a marking sheet: give it back with course mark`);
   }
-  const [points, reason] = [table.columnOf('points'), table.columnOf('reason', 'comment')];
+  const points = table.columnOf('points');
+  const reason = table.columnOf(table.columnOf('reason') >= 0 ? 'reason' : 'comment');
   const submissions = table.columnOf(...ROSTER_TITLES.file);
   const finder = new StudentFinder(people);
   const lines = studentsInTable(table).flatMap((listed, row) => {
@@ -175,7 +176,8 @@ function readList(
   if (points < 0) {
     throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
   }
-  const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target});
+  const addsUp = lines.some(line => line.points.replaces !== true && line.points.points !== 0);
+  const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target, addsUp});
   const notes = unrecorded === undefined ? [] : [`${file}: ${unrecorded}`];
   if (lines.length > 0) return {lines, notes};
   throw new WrongUse(notes[0] ?? `${file} has no points: its column "points" is empty`);

@@ -13,6 +13,8 @@ interface ReadColumns {
   /** This is -1 if the list has no reasons. */
   readonly reason: number;
   readonly isForLab: boolean;
+  /** True if the list's points are added to those that students have. */
+  readonly addsUp: boolean;
 }
 
 /** Returns one line, or undefined if every text is recorded. */
@@ -38,7 +40,9 @@ export function describeUnrecorded(table: Table, read: ReadColumns): string | un
   // In a column of the course's own, 0 would replace the mark.
   const advice = read.isForLab && skipped.length > 0
     ? ' To show a reason to the student as a comment, give it 0 points.' : '';
-  return `this text was not recorded: ${places.join('; ')}.${advice}`;
+  const caution = read.addsUp
+    ? ' Use a new list for that text, because this one would add its points again.' : '';
+  return `this text was not recorded: ${places.join('; ')}.${advice}${caution}`;
 }
 
 function listStudentColumns(table: Table): readonly number[] {
