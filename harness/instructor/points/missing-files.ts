@@ -10,6 +10,7 @@
 import {definedFields} from '../../host/json';
 import {loadErrorLines} from '../../report/load-report';
 import {PLAIN} from '../../report/look';
+import {MISSING_FILE} from '../../scenario/fault-watch';
 import {labNumbered} from '../../scenario/labs';
 import {isProgramFile, PROGRAM_FOLDERS, splitPath} from '../../submission/file-rule';
 import type {LabFound} from '../grader/found';
@@ -46,10 +47,16 @@ export function findMissingFiles(found: LabFound, taken: readonly string[]): rea
 
 export function withMissingFiles(lab: LabGrade, missingFiles: readonly string[]): LabGrade {
   return {
-    ...lab, scenarios: lab.scenarios.map(test => wordForUpload(test, missingFiles)),
+    ...lab,
+    scenarios: lab.scenarios.map(test => wordForUpload(test, filesOfPart(lab, test, missingFiles))),
     ...missingFiles.length > 0 && {missingFiles},
     ...lab.earlierStage && {earlierStage: withMissingFiles(lab.earlierStage, missingFiles)},
   };
+}
+
+/** Returns 'Your upload lacks terms.ts.' */
+export function describeUpload(missingFiles: readonly string[]): string {
+  return `${UPLOAD_LACKS} ${new Intl.ListFormat('en-GB').format(missingFiles)}.`;
 }
 
 /** True if a test could not run because the upload lacks a file. */
@@ -62,12 +69,25 @@ export function needsUnwrittenCode(test: ScenarioGrade): boolean {
   return test.verdict === 'not written' && !needsMissingFile(test);
 }
 
+/** Stand-ins replace a lab's earlier parts, so only the files of a test's own part can stop it. */
+function filesOfPart(
+  {lab}: LabGrade, {part}: ScenarioGrade, files: readonly string[],
+): readonly string[] {
+  const others = labNumbered(lab)?.parts?.filter(({letter}) => letter !== (part ?? letter)) ?? [];
+  return files.filter(file => !others.some(other => other.files.includes(file)));
+}
+
 function wordForUpload(test: ScenarioGrade, missingFiles: readonly string[]): ScenarioGrade {
   const {verdict, reason, text, card} = test;
   if (verdict === 'passed') return test;
   if (verdict === 'not written') {
     const file = missingFiles.find(name => reason?.includes(`(skeleton/${name})`));
-    return file === undefined ? test : {...test, reason: `${UPLOAD_LACKS} ${file}.`};
+    return file === undefined ? test : {...test, reason: describeUpload([file])};
+  }
+  // A run on stand-ins keeps only its rule, and not the name of the file.
+  const {isRuleOnly, ...told} = test;
+  if (isRuleOnly === true && test.rule === MISSING_FILE && missingFiles.length > 0) {
+    return {...told, reason: describeUpload(missingFiles)};
   }
   const claim = reason?.replace(MISSING_CLAIM, `${UPLOAD_LACKS} $1`);
   const hint = card?.hint && hintForUpload(card.hint);

@@ -4,14 +4,14 @@
  * Read next: points/missing-files.ts, which finds them.
  */
 import type {LabGrade} from '../points/grade';
-import {UPLOAD_LACKS} from '../points/missing-files';
+import {describeUpload} from '../points/missing-files';
 import type {BrokenNotice} from './broken-earlier';
 
 const LIST = new Intl.ListFormat('en-GB');
 
 export function noticesOnUpload(labs: readonly LabGrade[]): readonly BrokenNotice[] {
   return labs.flatMap(({lab, missingFiles}) => (missingFiles === undefined ? [] : {
-    headline: `${UPLOAD_LACKS} ${LIST.format(missingFiles)}.`,
+    headline: describeUpload(missingFiles),
     advice: `Lab ${lab} was graded without ${missingFiles.length === 1 ? 'it' : 'them'}.`,
   }));
 }

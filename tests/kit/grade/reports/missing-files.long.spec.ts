@@ -31,8 +31,8 @@ function makeUploads(): readonly (readonly [string, string])[] {
   ];
 }
 
-function run(words: readonly string[]): string {
-  const {code, out, err} = flotilla(words, SHORT);
+function run(words: readonly string[], variables = SHORT): string {
+  const {code, out, err} = flotilla(words, variables);
   expect(code, out + err).to.equal(0);
   return out;
 }
@@ -96,3 +96,24 @@ for (const source of ['a new grading', 'a stored grading']) {
     });
   });
 }
+
+describe('an upload that lacks a file of its lab and those of the earlier labs', () => {
+  let top = '';
+  before(() => {
+    top = makeScratchFolder('flotilla-missing-');
+    fs.chmodSync(top, 0o755);
+  });
+  after(() => removeFolder(top));
+
+  it('is told of that file in each test, and not to fix the earlier labs', () => {
+    const [uploads, out] = [path.join(top, 'class'), path.join(top, 'out')];
+    writeFilesInto(uploads, [['ann/replication.ts', readKitFile('reference/replication.ts')]]);
+    run(['grade', uploads, '--lab', '3', '--out', out, '--jobs', '1'],
+      shortGrading('append', 'asynchronous', 'receiver-1', 'own-network'));
+    const {labs} = JSON.parse(fs.readFileSync(path.join(out, 'ann.json'), 'utf8')) as Grade;
+    expect(labs[0]!.scenarios).to.have.length(2);
+    for (const {reason} of labs[0]!.scenarios) expect(reason).to.match(/^Your upload lacks terms/);
+    expect(fs.readFileSync(path.join(out, 'feedback/ann.html'), 'utf8'))
+      .not.to.match(/Fix the earlier labs|even with (?:that )?correct/);
+  });
+});
