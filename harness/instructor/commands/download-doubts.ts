@@ -11,17 +11,14 @@ import type {Submission, Taken} from '../grader/intake/submission';
 import {lateRuleInWords} from '../points/late-rule';
 import {momentInWords} from '../points/lateness';
 import {dueDatesIn} from '../points/policy';
-import {HandIns} from '../journal/hand-ins';
-import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
 import {hasMoodleName} from '../people/moodle-download';
-import {People} from '../people/people';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
-import {listOf, runLineOf} from '../journal/run-line';
 import {coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
+import {foreseeRun} from './coming-run';
 import type {Setup} from './grade-setup';
 import {lastMomentMs} from '../points/due-day';
 
@@ -43,16 +40,10 @@ interface Download extends Pick<Setup, 'run'> {
 }
 
 export async function doubtsAboutDownload(
-  {submissions, run}: Setup, classList: readonly Member[],
+  setup: Setup, classList: readonly Member[],
 ): Promise<readonly string[]> {
-  const handIns = new HandIns();
-  handIns.read(journalFile(run.outFolder));
-  const line = runLineOf(submissions, {...run, kitDigest: ''});
-  handIns.runs.push({...line, isClassList: true, labs: [], members: classList}, line);
-  const worksheet = listOf(run.listed, line.labs, handIns);
-  if (worksheet !== undefined) handIns.lists.push(worksheet);
-  const people = computedOnce(() =>
-    new People([], run.act === undefined ? handIns : handIns.withAct(run.act)));
+  const {submissions, run} = setup;
+  const {handIns, line, people} = foreseeRun(setup, classList);
   const earlier = handIns.all;
   const arrivals: Arrival[] = [];
   const refusals: string[] = [];

@@ -7,8 +7,7 @@
  */
 import type {ClassOptions} from '../grader/grade-class';
 import type {Absence, ActLine} from '../journal/acts';
-import type {RunLine} from '../journal/journal';
-import {runLineOf} from '../journal/run-line';
+import {classListsIn} from '../journal/telling-runs';
 import {listWorksheets} from '../journal/worksheets';
 import {referToPerson} from '../people/find-student';
 import {splitRow} from '../people/people';
@@ -16,14 +15,21 @@ import type {Person} from '../people/register';
 import {isOfClass} from '../points/class-download';
 import type {ClassGrades} from '../points/class-grades';
 import {joinSettings} from '../points/settle';
+import {foreseeRun} from './coming-run';
+import type {ComingRun} from './coming-run';
 import type {Setup} from './grade-setup';
 import {bringsWitness} from './missing-work';
 
+interface Download extends ComingRun {
+  readonly atMs: number;
+}
+
 /** @param grades are those before the grading, with today's class list and policy. */
-export function withWitness({submissions, run, files}: Setup, grades: ClassGrades): ClassOptions {
+export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
+  const {run, files} = setup;
   if (run.act?.type !== 'grade') return run;
-  const line = runLineOf(submissions, {...run, kitDigest: ''});
-  const download = {line, atMs: Date.parse(run.act.at)};
+  const members = classListsIn(grades.people.runs).at(-1)?.members ?? [];
+  const download = {...foreseeRun(setup, members), atMs: Date.parse(run.act.at)};
   const absences = run.act.labs
     .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0)
     .flatMap(lab => findAbsence(lab, download, grades) ?? []);
@@ -31,19 +37,31 @@ export function withWitness({submissions, run, files}: Setup, grades: ClassGrade
   return {...run, act, bringsWitness: bringsWitness(act, grades)};
 }
 
-interface Download {
-  readonly line: RunLine;
-  readonly atMs: number;
+/** Lists the owners of each submission, as the students of these grades. */
+function listOwners(
+  lab: number, download: Download, {people}: ClassGrades,
+): readonly (readonly Person[])[] {
+  const {line, classList} = download;
+  const senders = line.members.filter(({handedInNothing}) => handedInNothing !== true);
+  // A lone submission is spared the search through the whole class.
+  if (people.listed.size === 0 || senders.length < 2) {
+    return senders.map(member => people.ownersBehind(member, line, [lab]));
+  }
+  const coming = download.people();
+  const recorded = classListsIn(people.runs).at(-1)!;
+  const listedByName = new Map(recorded.members.map(member =>
+    [member.name, people.behind(member, recorded)]));
+  const listedByOwner = new Map(classList.members.flatMap(member =>
+    coming.behind(member, classList).map(owner => [owner, listedByName.get(member.name)])));
+  return senders.map(member =>
+    coming.ownersBehind(member, line, [lab]).flatMap(owner => listedByOwner.get(owner) ?? []));
 }
 
 function findAbsence(lab: number, download: Download, grades: ClassGrades): Absence | undefined {
   const {people} = grades;
-  const {line} = download;
   const present = new Set<Person>();
   let senderCount = 0;
-  for (const member of line.members.filter(({handedInNothing}) => handedInNothing !== true)) {
-    const owners =
-      people.ownersBehind(member, line, [lab]).filter(owner => !people.isUnlisted(owner));
+  for (const owners of listOwners(lab, download, grades)) {
     if (owners.some(owner => !present.has(owner))) senderCount++;
     for (const owner of owners) present.add(owner);
   }

@@ -18,7 +18,7 @@ import {pointsByStudent} from '../../../harness/instructor/points/point-changes'
 import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';
 import {findLab} from '../../../harness/scenario/labs';
-import {dueOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {dueOn, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const ITEM = 'No submission for lab 1';
 const SUBMITTED = 'Submitted for grading -  - ';
@@ -131,6 +131,20 @@ describe('missing work', () => {
       expect(listZeros()).to.deep.equal(['u10', 'u11']);
       expect(findItems()).to.deep.equal([]);
     });
+
+    for (const [platform, nameFile] of Object.entries({
+      Moodle: (name: string, n: number) => `${name}_7${n}_assignsubmission_file/log.ts`,
+      Canvas: (name: string, n: number) =>
+        `${name.toLowerCase().split(' ').reverse().join('')}_410${n}_9${n}_log.ts`,
+    })) {
+      it(`counts the senders whom ${platform} gives only a name`, async () => {
+        const lines = NAMES.map((name, n) => `u${n},${name}`);
+        trial.write('course/students.csv', ['id,name', ...lines].join('\n'));
+        for (const n of upTo(4)) trial.write(`named/${nameFile(NAMES[n]!, n)}`, `// 8 of ${n}`);
+        await trial.grade(1, 'named');
+        expect(listZeros()).to.deep.equal(['u4']);
+      });
+    }
 
     it('counts what --only skips', async () => {
       await grade(upTo(11), {only: ['u0']});

@@ -1,0 +1,40 @@
+/**
+ * Finds out who is who in a course's download, before its grading has written a line.
+ *
+ * A name on a platform leads to a student only once the journal has the run, so a copy gets it.
+ * Promises: nothing is written. A download is looked at once, because a large class takes seconds.
+ * Read next: download-doubts.ts; download-witness.ts.
+ */
+import {computedOnce} from '../../system/computed-once';
+import {HandIns} from '../journal/hand-ins';
+import {journalFile} from '../journal/journal';
+import type {Member, RunLine} from '../journal/journal';
+import {listOf, runLineOf} from '../journal/run-line';
+import {People} from '../people/people';
+import type {Setup} from './grade-setup';
+
+export interface ComingRun {
+  readonly handIns: HandIns;
+  readonly line: RunLine;
+  readonly classList: RunLine;
+  people(): People;
+}
+
+const runsByDownload = new WeakMap<Setup['submissions'], ComingRun>();
+
+export function foreseeRun({submissions, run}: Setup, members: readonly Member[]): ComingRun {
+  const known = runsByDownload.get(submissions);
+  if (known !== undefined) return known;
+  const handIns = new HandIns();
+  handIns.read(journalFile(run.outFolder));
+  const line = runLineOf(submissions, {...run, kitDigest: ''});
+  const classList: RunLine = {...line, isClassList: true, labs: [], members};
+  handIns.runs.push(classList, line);
+  const worksheet = listOf(run.listed, line.labs, handIns);
+  if (worksheet !== undefined) handIns.lists.push(worksheet);
+  const people = computedOnce(() =>
+    new People([], run.act === undefined ? handIns : handIns.withAct(run.act)));
+  const coming = {handIns, line, classList, people};
+  runsByDownload.set(submissions, coming);
+  return coming;
+}
