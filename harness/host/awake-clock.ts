@@ -3,8 +3,8 @@
  *
  * On macOS and Windows the clock runs on while a laptop sleeps, and it runs on everywhere while a
  * process is halted. So the clock is read at short ticks, and a long gap counts as one tick.
- * Does not: tell a halt from work that blocks this thread. Another process should not pay for that
- * work either, because its answer cannot be heard meanwhile.
+ * Work that blocks this thread looks the same. Another process should not pay for that work,
+ * because its answer cannot be heard meanwhile. A limit on this thread's code needs `readCpuMs`.
  * Read next: deadline.ts.
  */
 
@@ -16,23 +16,31 @@ export interface ClockOptions {
   /** A longer gap between two readings means that the process stood still. */
   readonly gapMsMax?: number;
   /** A caller gives the real ones if a student's test may have faked the globals. */
-  readonly timers?: Pick<typeof globalThis, 'setTimeout' | 'clearTimeout' | 'performance'>;
+  readonly timers?: Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'> & {
+    readonly performance: {now(): number};
+  };
+  /** With this, the part of a long gap in which the process computed counts too. */
+  readonly readCpuMs?: () => number;
 }
 
 export class AwakeClock {
   private awakeMs = 0;
   private readAtMs: number | undefined;
+  private cpuMs = 0;
   private isTicking = false;
 
   constructor(private readonly options: ClockOptions = {}) {}
 
   /** The caller must read the clock at every tick of a span that it measures. */
   nowMs(): number {
-    const {gapMsMax = GAP_MS_MAX, timers = globalThis} = this.options;
+    const {gapMsMax = GAP_MS_MAX, timers = globalThis, readCpuMs} = this.options;
     const realMs = timers.performance.now();
     const gapMs = realMs - (this.readAtMs ?? realMs);
+    const cpuMs = readCpuMs?.() ?? 0;
+    const busyMs = Math.min(cpuMs - this.cpuMs, gapMs);
     this.readAtMs = realMs;
-    this.awakeMs += gapMs > gapMsMax ? TICK_MS : gapMs;
+    this.cpuMs = cpuMs;
+    this.awakeMs += gapMs > gapMsMax ? Math.max(busyMs, TICK_MS) : gapMs;
     return this.awakeMs;
   }
 

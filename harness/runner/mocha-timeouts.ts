@@ -8,7 +8,7 @@ import {GAP_MS_MAX, startLimit} from '../host/awake-clock';
 import {isDebugged} from '../host/register.js';
 
 /** A test may fake these. */
-const timers = {setTimeout, clearTimeout, performance};
+const timers = {setTimeout, clearTimeout, performance: {now: performance.now.bind(performance)}};
 const cpuUsage = process.cpuUsage.bind(process);
 
 /** Mocha's types leave out some of these members of a test or hook. */
@@ -26,7 +26,7 @@ interface Runnable {
 export class MochaTimeouts {
   private readonly changedPrototypes = new WeakSet<Runnable>();
   private readonly cancelsByRunnable = new WeakMap<Runnable, () => void>();
-  private cpuBeforeTest = cpuUsage();
+  private cpuMsBeforeTest = readCpuMs();
 
   /** Changes all tests and hooks of the mocha that runs this hook. */
   install(hook: Mocha.Runnable): void {
@@ -39,7 +39,7 @@ export class MochaTimeouts {
       return values.length === 0 && isDebugged() ? 0 : timeout.apply(this, values);
     };
     this.replaceTimer(prototype, makeError);
-    const cpuMs = (): number => this.readCpuMsOfTest();
+    const cpuMs = (): number => readCpuMs() - this.cpuMsBeforeTest;
     // Mocha also fails a test that has ended late. Its code may have blocked the timer.
     prototype._timeoutError = function errorIfBusy(limitMs) {
       const busyMs = this.duration > GAP_MS_MAX ? cpuMs() : this.duration;
@@ -48,12 +48,7 @@ export class MochaTimeouts {
   }
 
   beginTest(): void {
-    this.cpuBeforeTest = cpuUsage();
-  }
-
-  private readCpuMsOfTest(): number {
-    const {user, system} = cpuUsage(this.cpuBeforeTest);
-    return (user + system) / 1000;
+    this.cpuMsBeforeTest = readCpuMs();
   }
 
   private replaceTimer(prototype: Runnable, makeError: Runnable['_timeoutError']): void {
@@ -73,7 +68,12 @@ export class MochaTimeouts {
         if (this.timeout() === 0) return;
         this.callback(makeError.call(this, limitMs));
         this.timedOut = true;
-      }, {timers}));
+      }, {timers, readCpuMs}));
     };
   }
+}
+
+function readCpuMs(): number {
+  const {user, system} = cpuUsage();
+  return (user + system) / 1000;
 }

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {spawn} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {GAP_MS_MAX, TICK_MS} from '../../../harness/host/awake-clock';
 import {root} from '../../../harness/host/register.js';
 import {isHalted, processesBelow} from '../../../harness/system/process-tree';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -27,6 +28,27 @@ const UNIT_TESTS = `
       const before = process.cpuUsage();
       while (process.cpuUsage(before).user < ${LIMIT_MS + 100}_000);
     });
+  });`;
+
+const STRETCHING_TESTS = `
+  describe('mine', function () {
+    this.timeout(${LIMIT_MS});
+    let pieceCount = 0;
+    it('never ends, and blocks the thread', async function () {
+      const {test} = this;
+      for (; !test.timedOut; pieceCount++) {
+        const before = process.cpuUsage();
+        while (process.cpuUsage(before).user < ${GAP_MS_MAX + 50}_000);
+        await new Promise(resolve => setImmediate(resolve));
+      }
+    });
+    it('was stopped in time', () => require('node:assert').ok(pieceCount <= 2));
+    it('stubs the clock', function (done) {
+      performance.now = () => undefined;
+      this.timeout(60_000);
+      setTimeout(done, ${2 * TICK_MS});
+    });
+    after(() => { delete performance.now; });
   });`;
 
 interface Watching {
@@ -98,6 +120,16 @@ describe('a halt of the kit\'s processes', () => {
     expect(output.match(/^(not )?ok .*/gm)).to.deep.equal([
       'ok 1 mine is halted while it computes', 'ok 2 mine is halted while it waits',
       'not ok 3 mine never ends', 'not ok 4 mine computes for too long',
+    ]);
+  });
+
+  it('is not confused with a unit test that blocks the thread or stubs the clock', async () => {
+    const file = path.join(folder, 'stretching.test.js');
+    fs.writeFileSync(file, STRETCHING_TESTS);
+    const output = await runHalting([require.resolve('mocha/bin/mocha.js'), file, '-R', 'tap']);
+    expect(output.match(/^(not )?ok .*/gm)).to.deep.equal([
+      'not ok 1 mine never ends, and blocks the thread', 'ok 2 mine was stopped in time',
+      'ok 3 mine stubs the clock',
     ]);
   });
 
