@@ -19,6 +19,7 @@ import {makeCourseWithDownloads} from './course-with-downloads';
 import {makeDataFolders} from './data-folder';
 import {writeExports} from './exports';
 import {copyManual} from './manual';
+import {copyProgram} from './program';
 import {declareRaft} from './raft-types';
 import {Release} from './release';
 import {PROGRAM_FILES, addRelease} from './release-list';
@@ -48,6 +49,10 @@ const MAKERS = {
   mutants: async (release: Release, {work}: Places) => {
     release.copyFiles(file => /^tests\/kit\/mutants\/\d/.test(file), path.join(work, 'mutants'));
     return ['mutants'];
+  },
+  program: async (release: Release, {work}: Places) => {
+    copyProgram(release, path.join(work, 'program'));
+    return ['program'];
   },
   exports: async (release: Release, {work}: Places) => {
     writeExports(release, path.join(work, 'exports'));

@@ -12,6 +12,7 @@ export const PROGRAM_FILES: Readonly<Record<string, string>> = {
   manual: 'manual.tar.br',
   mutants: 'mutants.tar.br',
   exports: 'exports.tar.br',
+  program: 'program.tar.br',
   commands: 'commands.json',
 };
 

@@ -1,0 +1,87 @@
+/**
+ * A process that runs the commands of one kit, with that kit's fake worker and a fake clock.
+ *
+ * The kit may be an earlier release, so this file imports only types from today's.
+ * Read next: kit-process.ts, the other side.
+ */
+import path from 'node:path';
+import sinon from 'sinon';
+import type {Ran} from '../cli/run-flotilla';
+
+export interface Moment {
+  /** The clock shows this time, in milliseconds. */
+  readonly now: number;
+  /** A new number makes all earlier results outdated, as a corrected test would. */
+  readonly edition?: number;
+}
+
+/** Loads a module of the process's kit, by its path from the kit's root. */
+export type Load = <Module>(file: string) => Module;
+
+/** A script is a file of today's tests. Its `run` gets a `Load` and the order's `input`. */
+export type Order = Moment &
+  ({readonly words: readonly string[]} | {readonly script: string; readonly input: unknown});
+
+const load: Load = <Module>(file: string) => require(path.join(process.argv[2]!, file)) as Module;
+const said = {code: 0, out: '', err: ''};
+const kit = {digest: ''};
+
+function useFakeWorker(): void {
+  const {fakePool} = load<typeof import('./trial-course')>('tests/kit/course-folder/trial-course');
+  const grading = load<typeof import('../../../harness/instructor/grader/grade-class')>(
+    'harness/instructor/grader/grade-class');
+  const digests = load<typeof import('../../../harness/instructor/grader/kit-digest')>(
+    'harness/instructor/grader/kit-digest');
+  const {gradeClass} = grading;
+  const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool({})} as const;
+  sinon.replace(digests, 'kitDigest', () => kit.digest);
+  sinon.replace(grading, 'controlAhead', () => Promise.resolve());
+  sinon.replace(grading, 'gradeClass', (submissions, options) =>
+    gradeClass(submissions, {grader, ...options}));
+  load<typeof import('./trial-shortcuts')>('tests/kit/course-folder/trial-shortcuts')
+    .beginShortcuts({reports: ['csv'], checksDownloads: true});
+}
+
+function keepRunning(): void {
+  const exits = load<typeof import('../../../harness/cli/leave')>('harness/cli/leave');
+  sinon.replace(exits, 'leave', code => {
+    said.code = code;
+    return Promise.resolve(undefined as never);
+  });
+  for (const [name, stream] of [['out', process.stdout], ['err', process.stderr]] as const) {
+    stream.write = text => (said[name] += String(text)) !== '';
+  }
+  // Each command listens anew.
+  for (const one of [process, process.stdout, process.stderr]) one.setMaxListeners(0);
+}
+
+/** Each look at the clock is a millisecond later, so that no two lines have the same time. */
+function useFakeClock(): sinon.SinonFakeTimers {
+  const timers = sinon.useFakeTimers({toFake: ['Date']});
+  const {toISOString} = Date.prototype;
+  sinon.replace(Date.prototype, 'toISOString', function tick(this: Date) {
+    timers.setSystemTime(timers.now + 1);
+    return toISOString.call(this);
+  });
+  return timers;
+}
+
+async function obey(order: Order): Promise<Ran> {
+  Object.assign(said, {code: 0, out: '', err: ''});
+  clock.setSystemTime(order.now);
+  kit.digest = `edition ${order.edition ?? 1}`;
+  if ('words' in order) {
+    await load<typeof import('../../../harness/cli/main')>('harness/cli/main').main(order.words);
+    return said;
+  }
+  const script = require(order.script) as {run(load: Load, input: unknown): Promise<string>};
+  return {code: 0, out: await script.run(load, order.input), err: ''};
+}
+
+const clock = useFakeClock();
+useFakeWorker();
+keepRunning();
+process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
+process.on('message', (order: Order) => void obey(order)
+  .catch((error: Error): Ran => ({code: 1, out: '', err: error.stack ?? String(error)}))
+  .then(ran => process.send?.(ran)));
