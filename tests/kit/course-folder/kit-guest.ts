@@ -23,10 +23,16 @@ export type Order = Moment &
   ({readonly words: readonly string[]} | {readonly script: string; readonly input: unknown});
 
 const load: Load = <Module>(file: string) => require(path.join(process.argv[2]!, file)) as Module;
-const said = {code: 0, out: '', err: ''};
-const kit = {digest: ''};
 
-function useFakeWorker(): void {
+/** This holds the order that is running, and what it has printed so far. */
+interface Turn {
+  code: number;
+  out: string;
+  err: string;
+  kitDigest: string;
+}
+
+function useFakeWorker(turn: Turn): void {
   const {fakePool} = load<typeof import('./trial-course')>('tests/kit/course-folder/trial-course');
   const grading = load<typeof import('../../../harness/instructor/grader/grade-class')>(
     'harness/instructor/grader/grade-class');
@@ -34,7 +40,7 @@ function useFakeWorker(): void {
     'harness/instructor/grader/kit-digest');
   const {gradeClass} = grading;
   const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool({})} as const;
-  sinon.replace(digests, 'kitDigest', () => kit.digest);
+  sinon.replace(digests, 'kitDigest', () => turn.kitDigest);
   sinon.replace(grading, 'controlAhead', () => Promise.resolve());
   sinon.replace(grading, 'gradeClass', (submissions, options) =>
     gradeClass(submissions, {grader, ...options}));
@@ -42,14 +48,14 @@ function useFakeWorker(): void {
     .beginShortcuts({reports: ['csv'], checksDownloads: true});
 }
 
-function keepRunning(): void {
+function keepRunning(turn: Turn): void {
   const exits = load<typeof import('../../../harness/cli/leave')>('harness/cli/leave');
   sinon.replace(exits, 'leave', code => {
-    said.code = code;
+    turn.code = code;
     return Promise.resolve(undefined as never);
   });
   for (const [name, stream] of [['out', process.stdout], ['err', process.stderr]] as const) {
-    stream.write = text => (said[name] += String(text)) !== '';
+    stream.write = text => (turn[name] += String(text)) !== '';
   }
   // Each command listens anew.
   for (const one of [process, process.stdout, process.stderr]) one.setMaxListeners(0);
@@ -66,22 +72,26 @@ function useFakeClock(): sinon.SinonFakeTimers {
   return timers;
 }
 
-async function obey(order: Order): Promise<Ran> {
-  Object.assign(said, {code: 0, out: '', err: ''});
+async function obey(order: Order, turn: Turn, clock: sinon.SinonFakeTimers): Promise<Ran> {
+  Object.assign(turn, {code: 0, out: '', err: '', kitDigest: `edition ${order.edition ?? 1}`});
   clock.setSystemTime(order.now);
-  kit.digest = `edition ${order.edition ?? 1}`;
   if ('words' in order) {
     await load<typeof import('../../../harness/cli/main')>('harness/cli/main').main(order.words);
-    return said;
+    return turn;
   }
   const script = require(order.script) as {run(load: Load, input: unknown): Promise<string>};
   return {code: 0, out: await script.run(load, order.input), err: ''};
 }
 
-const clock = useFakeClock();
-useFakeWorker();
-keepRunning();
-process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
-process.on('message', (order: Order) => void obey(order)
-  .catch((error: Error): Ran => ({code: 1, out: '', err: error.stack ?? String(error)}))
-  .then(ran => process.send?.(ran)));
+function serve(): void {
+  const turn = {code: 0, out: '', err: '', kitDigest: ''};
+  const clock = useFakeClock();
+  useFakeWorker(turn);
+  keepRunning(turn);
+  process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
+  process.on('message', (order: Order) => void obey(order, turn, clock)
+    .catch((error: Error): Ran => ({code: 1, out: '', err: error.stack ?? String(error)}))
+    .then(ran => process.send?.(ran)));
+}
+
+serve();

@@ -67,13 +67,22 @@ class LabModel {
   }
 
   judge(who: number, today: number): Verdict {
-    const hasWork = this.teamOf(who).some(member => this.graded.has(member));
-    if (hasWork || this.isAnonymous || !this.isDue(who, today)) return 'not missing';
+    if (this.hasGradedWork(who) || this.isAnonymous || !this.isDue(who, today)) {
+      return 'not missing';
+    }
     const own = this.witnesses.filter(one => one.who === who && this.isDue(who, one.day));
     if (own.length === 0) return this.graded.size > 0 ? 'no witness' : 'not missing';
-    const hasUpload = this.teamOf(who).some(member => this.senders.has(member));
     const binding = own.find(({isBinding}) => isBinding);
-    return binding === undefined || hasUpload || this.graded.size === 0 ? 'either' : binding.source;
+    if (binding === undefined || this.hasUpload(who) || this.graded.size === 0) return 'either';
+    return binding.source;
+  }
+
+  hasGradedWork(who: number): boolean {
+    return this.teamOf(who).some(member => this.graded.has(member));
+  }
+
+  hasUpload(who: number): boolean {
+    return this.teamOf(who).some(member => this.senders.has(member));
   }
 
   private addDownload({day, senders, graded, stateByStudent, isAnonymous}: Download): void {
@@ -130,5 +139,12 @@ export function modelZeros(
   const modelByLab = new Map<number, LabModel>(
     EVENT_LABS.map(lab => [lab, new LabModel(lab, setting)]));
   for (const model of modelByLab.values()) for (const fact of facts) model.add(fact);
-  return (who, lab) => modelByLab.get(lab)!.judge(who, today);
+  const models = [...modelByLab.values()];
+  return (who, lab) => {
+    const verdict = modelByLab.get(lab)!.judge(who, today);
+    // The reports have no row for a student while all her uploads wait to be graded.
+    const lacksRow =
+      models.some(model => model.hasUpload(who)) && !models.some(model => model.hasGradedWork(who));
+    return lacksRow && verdict !== 'no witness' && verdict !== 'not missing' ? 'either' : verdict;
+  };
 }
