@@ -55,9 +55,13 @@ export function cameIn(lab: number, handIns: readonly HandIn[]): Arrival {
   const graded = handIns.filter(({asked}) => asked.includes(lab));
   const time = timeWithoutList(
     graded.map(one => one.stated.isMarkedLate), handIns.map(({labFiles}) => labFiles[lab]));
-  if (time.isUndated) return {...time, gradedAt: earliest(handIns.flatMap(({at}) => at ?? []))};
+  if (time.isUndated) return {...time, gradedAt: firstGradedAt(handIns)};
   if (time.isTimeUnknown !== true) return time;
-  return {...time, gradedAt: earliest(graded.flatMap(({at}) => at ?? []))};
+  return {...time, gradedAt: firstGradedAt(graded)};
+}
+
+export function firstGradedAt(handIns: readonly HandIn[]): string | undefined {
+  return earliest(handIns.flatMap(({at}) => at ?? []));
 }
 
 /** Whether a newer list dates the very same hand-in again. A platform never corrects a roster. */

@@ -9,7 +9,9 @@
 import {groupedBy} from '../../system/grouped-by';
 import type {LabFound} from '../grader/found';
 import {isOfOtherLabs} from '../grader/other-labs';
-import {cameAgain, cameIn, firstWrittenAt, inputsCameAt, inputsWrittenAt} from './arrivals';
+import {
+  cameAgain, cameIn, firstGradedAt, firstWrittenAt, inputsCameAt, inputsWrittenAt,
+} from './arrivals';
 import type {Arrival} from './arrivals';
 import {gradingThatStands, listFormerVersions} from './former-versions';
 import type {Grading, HandIn} from './hand-ins';
@@ -106,6 +108,10 @@ function datedVersions(
   }
   if (twins.some(twin => isEarlier(twin.inputsWrittenAt, submitted.inputsWrittenAt))) {
     writtenAt = submitted.inputsWrittenAt;
+  }
+  if (first.isUndated) {
+    const ofSameCode = lines.filter(line => labInputsKey(line, lab) === submitted.inputs);
+    first = {...first, gradedAt: firstGradedAt(ofSameCode)};
   }
   const dated = {files, writtenAt};
   const times = [first, ...cameAgain(lab, lines, first)];

@@ -35,9 +35,15 @@ export function chargesTypeErrors({typeErrors: {each, most}}: Policy): boolean {
 }
 
 export function chargeTypeErrors(
-  choice: LateDays, typeErrors: readonly string[], {typeErrors: {each, most}}: Policy,
+  choice: LateDays, typeErrors: readonly string[], policy: Policy,
 ): ChargedChoice {
-  return {choice, typeErrors, typePenalty: roundPoints(Math.min(typeErrors.length * each, most))};
+  return {choice, typeErrors, typePenalty: typePenaltyFor(typeErrors, policy)};
+}
+
+export function typePenaltyFor(
+  typeErrors: readonly string[], {typeErrors: {each, most}}: Policy,
+): number {
+  return roundPoints(Math.min(typeErrors.length * each, most));
 }
 
 export function chooseWithTypeErrors(labs: Labs, chooser: Chooser): ChargedChoice {

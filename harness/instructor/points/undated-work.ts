@@ -11,6 +11,7 @@ import {isHandInLate, lastPunctual, withoutWrongUploads} from './late-days';
 import type {HandedIn} from './late-days';
 import {lateRuleInWords} from './late-rule';
 import type {Policy} from './policy';
+import {typePenaltyFor} from './type-penalty';
 
 /** @param policy has the student's own due dates. */
 export function judgeUndated(
@@ -39,9 +40,12 @@ export function withoutUndatedCopies(handIns: readonly HandedIn[]): readonly Han
 export function awaitsTime(handIns: readonly HandedIn[], policy: Policy): boolean {
   const undated = handIns.filter(({mayBeLate}) => mayBeLate);
   if (undated.length === 0) return false;
-  const punctualPoints = (some: readonly HandedIn[]): number =>
-    lastPunctual(some, policy)?.grade.points ?? 0;
-  const surePoints = punctualPoints(handIns.filter(({mayBeLate}) => !mayBeLate));
-  return punctualPoints(handIns) !== surePoints ||
-    undated.some(({grade}) => grade.points > surePoints);
+  const resultOf = (some: readonly HandedIn[]): {points: number; penalty: number} => {
+    const {grade, typeErrors = []} = lastPunctual(some, policy) ?? {};
+    return {points: grade?.points ?? 0, penalty: typePenaltyFor(typeErrors, policy)};
+  };
+  const sure = resultOf(handIns.filter(({mayBeLate}) => !mayBeLate));
+  const ifPunctual = resultOf(handIns);
+  return ifPunctual.points !== sure.points || ifPunctual.penalty !== sure.penalty ||
+    undated.some(({grade}) => grade.points > sure.points);
 }

@@ -59,13 +59,19 @@ export class CanvasLabs {
     const baseline = this.baselines[lab];
     if (baseline === undefined) return false;
     if (baseline.cells !== now.cells) {
-      this.baselines[lab] = {...baseline, cells: ''};
+      this.noteChange(lab);
       return false;
     }
     const mayBeSkipped = state.isExportBehind && baseline.exported !== now.exported;
     if (mayBeSkipped || this.labs === undefined || this.labs.includes(lab)) return false;
     this.omitted.push(lab);
     return true;
+  }
+
+  /** Later files have the lab, until staff ask for its report again. */
+  noteChange(lab: number): void {
+    const baseline = this.baselines[lab];
+    if (baseline !== undefined) this.baselines[lab] = {...baseline, cells: ''};
   }
 
   /** Returns undefined if there is nothing to keep. */

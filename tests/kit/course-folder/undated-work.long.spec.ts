@@ -100,6 +100,36 @@ describe('work without a hand-in time', () => {
       expect(cellsOfAda()).to.equal('6,,,6');
     });
 
+    it('is not punctual by an earlier lab\'s upload, if code that it runs on is new', async () => {
+      const clock = tickOnEachLook('2020-11-09');
+      await grade('class');
+      clock.setSystemTime(Date.parse('2021-01-01'));
+      trial.write('class/s100/log.ts', '// 8 mended\n');
+      await grade('class', {}, 3);
+      expect(trial.gradebook()).to.include({s100: '8,,,', s101: '7,,7,14'});
+    });
+
+    it('waits with the same points, if its type errors would change the total', async () => {
+      trial.edit({typeErrors: {each: 1, most: 3}});
+      await grade('class', {at: handedInOn(0)});
+      trial.handIn('again/s100', 8, {day: 3, version: 'untyped'});
+      trial.judge = () => ({typeErrors: ['log.ts:1 is wrong']});
+      expect(await grade('again')).to.match(WAITS);
+      await grade('again', {at: handedInOn(3)});
+      expect(cellsOfAda()).to.equal('8,,,8');
+    });
+
+    it('brings her other labs into canvas.csv once her row is back', async () => {
+      await grade('class', {at: handedInOn(0)});
+      trial.handIn('mail/s100', 9, {day: 1});
+      await grade('mail');
+      await grade('class', {at: handedInOn(0)}, 2);
+      expect(rowsIn('canvas.csv').map(row => row['SIS User ID'])).to.not.include('s100');
+      await grade('mail', {at: handedInOn(1)});
+      expect(rowsIn('canvas.csv').find(row => row['SIS User ID'] === 's100'))
+        .to.include({'Lab 2 (92)': '8'});
+    });
+
     it('spends no free day, and puts the lab in doubt that has used it', async () => {
       trial.edit({late: {penaltyPerDay: 0.1, daysFree: 2}});
       await grade('class');

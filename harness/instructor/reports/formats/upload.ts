@@ -66,7 +66,7 @@ export function toItem({student, grade, part, mark, decision}: Cell, shown: stri
 }
 
 export class Upload {
-  private readonly partsByColumn = new Map<number, string>();
+  private readonly partsByColumn = new Map<number, GradePart>();
   private readonly filled = new Map<StudentRow, Set<number>>();
   private readonly replaced: MatterItem[] = [];
   /** These wait for a hand-in time, and the platform may have the kit's earlier mark in them. */
@@ -100,7 +100,7 @@ export class Upload {
       this.context.memory?.noteGiven(this.keyOfAnyMark(cell));
     }
     this.table.set(student.row, column, text);
-    this.partsByColumn.set(column, partInWords(part));
+    this.partsByColumn.set(column, part);
     this.filled.set(student, (this.filled.get(student) ?? new Set()).add(column));
   }
 
@@ -137,7 +137,7 @@ export class Upload {
   /** @param titles of the columns that the platform needs in order to place a row. */
   write(students: readonly StudentRow[], titles: readonly string[]): Buffer {
     const {table, partsByColumn, filled} = this;
-    const parts = [...partsByColumn];
+    const parts = [...partsByColumn].map(([column, part]) => [column, partInWords(part)] as const);
     this.leaveOutWaitingRows();
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
@@ -163,7 +163,14 @@ export class Upload {
     const students = this.waiting
       .filter(({student, column}) => this.filled.has(student) && this.partsByColumn.has(column))
       .map(({student}) => student);
-    for (const student of students) this.filled.delete(student);
+    for (const student of students) {
+      // A later file must bring her other labs, even if their points stay the same.
+      for (const column of this.filled.get(student) ?? []) {
+        const {lab} = this.partsByColumn.get(column)!;
+        if (lab !== undefined) this.context.canvasLabs?.noteChange(lab);
+      }
+      this.filled.delete(student);
+    }
     this.warnOf('no row until each lab has a time', [...new Set(students)].map(({shown}) => shown));
   }
 
