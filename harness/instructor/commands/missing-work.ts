@@ -104,8 +104,12 @@ function describeRow(entry: WorksheetEntry | undefined): string {
   if (entry.state === undefined) return 'Moodle\'s worksheet has no status for';
   const quote = `"${oneLine(entry.state)}"`;
   if (saysNoSubmission(entry)) return `Moodle said ${quote} only before the deadline of`;
-  if (!saysReopened(entry)) return `Moodle says ${quote} for`;
-  return `Moodle says ${quote}, and its downloads lack the attempt before the reopened one, for`;
+  if (saysReopened(entry)) {
+    return `Moodle says ${quote}, and its downloads lack the attempt before the reopened one, for`;
+  }
+  return entry.isUnread === true
+    ? `The kit cannot read a date or the status where Moodle says ${quote} for`
+    : `Moodle says ${quote} for`;
 }
 
 /** @throws WrongUse if the releases cannot be read. */

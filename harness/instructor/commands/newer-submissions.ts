@@ -45,10 +45,9 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     return times.length === 0 ? [] : [{submission: grade.submission, labs: [lab], facts: times}];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
-  const confirmed = listConfirmed(MISSING_WORK, acts, people).filter(item => item.lab === lab)
-    .flatMap(item => item.people);
+  const confirmed = listConfirmedReopenings(classGrades, lab);
   const isZeroConfirmed = (grade: Grade): boolean =>
-    rowOf(grade)!.people.every(person => confirmed.includes(person));
+    rowOf(grade)!.people.some(person => confirmed.includes(person));
   const zeros = grades
     .filter(grade => grade.missed?.includes(lab) && !grade.withdrawn?.includes(lab))
     .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
@@ -60,6 +59,15 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
       REOPENED, 'Downloads lack the earlier attempt, so fetch it from Moodle, and grade it')
       .map(matter => ({...matter, kind: 'reopened in Moodle'})),
   ]);
+}
+
+/** Lists the students whose 0 was confirmed when Moodle had already said "Reopened". */
+function listConfirmedReopenings({acts, people}: ClassGrades, lab: number): readonly Person[] {
+  const items = listConfirmed(MISSING_WORK, acts, people).filter(item => item.lab === lab);
+  return items.flatMap(item => {
+    const entries = findMoodleEntries(acts.filter(({at}) => at < item.act.at), people, lab);
+    return item.people.filter(person => entries.has(person) && saysReopened(entries.get(person)!));
+  });
 }
 
 /** The search returns the time up to which the kit has seen these students' work in Moodle. */

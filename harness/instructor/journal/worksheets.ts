@@ -39,8 +39,9 @@ export interface WorksheetRecord {
   readonly hidesNames?: true;
 }
 
-export function saysNoSubmission({state = ''}: WorksheetEntry): boolean {
-  return /^No submission$/i.test(state);
+/** A row with an unread date says nothing, because her deadline may not have passed. */
+export function saysNoSubmission({state = '', isUnread}: WorksheetEntry): boolean {
+  return isUnread !== true && /^No submission$/i.test(state);
 }
 
 /** Moodle's downloads have only the newest attempt, and a reopened one is still empty. */

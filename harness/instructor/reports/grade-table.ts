@@ -95,7 +95,9 @@ function newsOf(grade: Grade): string | undefined {
   const {slips, override, refused, refusals, notGraded, handedInNothing} = grade;
   if (slips.length > 0) return `look at it: ${slips[0]}`;
   if (override !== undefined) return `by hand: ${override.why}`;
-  if (handedInNothing === true) return 'nothing was handed in';
+  if (handedInNothing === true) {
+    return grade.unwitnessed ? 'no submission, and no 0 yet' : 'nothing was handed in';
+  }
   const isAllRefused = refused !== undefined && refusals?.length === notGraded?.length;
   if (isAllRefused) return `refused: ${refused}`;
   const latest = describeRefusals(grade).at(-1);

@@ -87,6 +87,8 @@ describe('missing work', () => {
       const printed = await grade([0]);
       expect(listZeros()).to.deep.equal([]);
       expect(printed).to.include(ITEM).and.to.include('First1 Last1 (u1)');
+      expect(await printedBy(() => reportCourse(trial.open())))
+        .to.match(/^u1 .* no submission, and no 0 yet$/m);
       expect(lastLine(printed)).to.match(/1 graded, 11 not graded yet\..* before you upload/);
       expect(trial.read('results/moodle.csv')).to.not.include('u1@');
       expect(trial.read('results/totals.csv')).to.include('No submission, and no 0 yet: lab 1');
@@ -145,6 +147,13 @@ describe('missing work', () => {
         expect(listZeros()).to.deep.equal(['u4']);
       });
     }
+
+    it('leaves out those whom the download\'s own roster excuses', async () => {
+      const lines = upTo(12).map(n => `u${n},u${n},${n > 8 ? '1' : ''}`);
+      const roster = trial.write('roster.csv', ['file,id,excused', ...lines].join('\n'));
+      await grade(upTo(8), {roster});
+      expect(listZeros()).to.deep.equal(['u8']);
+    });
 
     it('counts what --only skips', async () => {
       await grade(upTo(11), {only: ['u0']});
@@ -225,7 +234,7 @@ describe('missing work', () => {
       const lines = statuses.flatMap((status, n) => {
         if (status === undefined) return [];
         const day = status === REOPENED ? 'Saturday, 14' : 'Tuesday, 10';
-        const time = status === NOTHING ? '-' : `${day} November 2020, 11:00 AM`;
+        const time = status.startsWith('No ') ? '-' : `${day} November 2020, 11:00 AM`;
         const who = `First${n} Last${n},u${n}@school.example`;
         return `Participant 7${n},${who},"${status}",,10,"${time}"`;
       });
@@ -296,6 +305,21 @@ describe('missing work', () => {
       expect(findItems()[0]!.text).to.include('only before the deadline of: First3');
       await report(statuses);
       expect(listZeros()).to.deep.equal(['u1', 'u2', 'u3']);
+    });
+
+    it('gives no 0 to a student whose extension it cannot read', async () => {
+      const extended = 'No submission - Extension granted until: 20 Brumaire, 11:00 -  - ';
+      await grade([0], {moodle: writeWorksheet([SUBMITTED, NOTHING, NOTHING, extended])});
+      expect(listZeros()).to.deep.equal(['u1', 'u2']);
+      expect(findItems()[0]!.text).to.match(/cannot read[^:]*: First3/);
+    });
+
+    it('tells of a reopened attempt unless the confirmed item has named it', async () => {
+      await grade([0], {moodle: writeWorksheet([SUBMITTED, REOPENED, NOTHING])});
+      await trial.confirmMissing();
+      await report([SUBMITTED, REOPENED, NOTHING, REOPENED]);
+      expect(findItems('reopened').map(({text}) => text))
+        .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
     });
 
     it('gives no 0 to the declared partner of a student whose attempt is reopened', async () => {
