@@ -11,6 +11,7 @@ import {DUE_DAY_BY_LAB, teamOf} from './drawn-events';
 import type {RowState, Setting, TermEvent} from './drawn-events';
 import {dateOn, EventFiles, idOf} from './event-files';
 import type {Work} from './event-files';
+import {readReport} from './kit-process';
 import type {KitProcess} from './kit-process';
 import type {Fact} from './witness-model';
 
@@ -214,6 +215,9 @@ export class EventStaff {
     const {lab} = event;
     const works = [...this.works.values()].filter(work => work.lab === lab);
     if (this.setting.platform !== 'Moodle' || works.length === 0) return undefined;
+    // The lab's only grading may have been undone.
+    const titles = Object.keys(readReport(this.files.course, 'totals.csv')[0] ?? {});
+    if (!titles.some(title => title.startsWith(`lab ${lab} `))) return undefined;
     const {options, stateByStudent} = this.writeLists(`fresh-${this.commandCount}`, event, works);
     await this.run('report', String(lab), ...options, '--anyway');
     const senders = works.map(({who}) => who);
