@@ -21,7 +21,8 @@ import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
-import {isAnonymous, isUnmatched} from '../reports/anonymous-view';
+import {isAnonymous} from '../reports/anonymous-view';
+import {isUnmatched} from '../reports/senders';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,

@@ -12,6 +12,7 @@ import {hasOpenSeeds} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
+import {ClassRows} from '../reports/anonymous-view';
 import {Findings} from '../reports/findings';
 import {gradeTable} from '../reports/grade-table';
 import {listDoubts, matterTexts} from '../reports/matters';
@@ -23,6 +24,7 @@ import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
 import {troubleOf} from '../reports/remarks';
 import {findGradebook, REPORT_PAGE, writeReports} from '../reports/reports';
+import {isUnmatched} from '../reports/senders';
 import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
@@ -61,7 +63,7 @@ export function report(
   const shown = grades.filter(grade => only === undefined ||
     classGrades.rowOf(grade)?.handIns.some(({submission}) => only.has(submission)));
   print('');
-  for (const line of table(shown, labsIn(classGrades))) say(line);
+  for (const line of table(shown, labsOfTable(shown, classGrades))) say(line);
   if (shown.length < grades.length) {
     print(`and ${counted(grades.length - shown.length, 'other')}, not graded in this run`);
   }
@@ -217,6 +219,14 @@ export function notesOnPrograms({grades}: ClassGrades): readonly string[] {
 }
 
 /** With what they are worth in the course. */
+/** Anonymous work says nothing about its authors' other labs. */
+function labsOfTable(shown: readonly Grade[], classGrades: ClassGrades): readonly Lab[] {
+  const labs = labsIn(classGrades);
+  if (shown.length === 0 || !shown.every(isUnmatched)) return labs;
+  const rows = new ClassRows(shown);
+  return labs.filter(({number}) => rows.hidesNames(number));
+}
+
 function labsIn({labs}: ClassGrades): readonly Lab[] {
   return allLabs().flatMap(lab => {
     const found = labs.find(one => one.lab === lab.number);

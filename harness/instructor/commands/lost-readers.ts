@@ -4,13 +4,12 @@
  * Read next: course-regrade.ts; points/staff-comments.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {counted} from '../../world/text-layout';
 import type {Grade, StaffComment} from '../points/grade';
 import {mayShowComment} from '../reports/feedback';
 import {oneLine} from '../reports/formats/plain-text';
-import {countStudents} from '../reports/lab-states';
 import {findMistakes} from '../reports/mistakes';
 import {gradeLabel} from './replay-choice';
+import {sendersInWords} from '../reports/senders';
 
 const QUOTE_LENGTH_MAX = 80;
 
@@ -33,7 +32,7 @@ export function notesOnLostReaders(
   const verb = isPreview ? 'would no longer reach' : 'no longer reaches';
   return [...groupedBy(losses, ({comment}) => comment.mistake!)].flatMap(([mistake, lost]) => {
     const quote = oneLine(lost[0]!.comment.text, QUOTE_LENGTH_MAX);
-    const readers = counted(countStudents(lost.map(({grade}) => grade)), 'student');
+    const readers = sendersInWords(lost.map(({grade}) => grade));
     return [
       `The comment on ${oneLine(mistake)} ("${quote}") ${verb} ${readers}:`,
       ...lost.map(describeReader),

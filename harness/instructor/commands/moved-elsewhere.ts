@@ -5,13 +5,14 @@
  * command named is left out, because the table of grades has it.
  * Read next: points/point-changes.ts.
  */
+import {definedFields} from '../../host/json';
 import type {ClassGrades} from '../points/class-grades';
 import {HandIns} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
 import {explainStepPoints} from '../points/step-moves';
-import {counted} from '../../world/text-layout';
+import {isUnmatched, sendersInWords} from '../reports/senders';
 
 /** Says whether a command named this student's points in this cell. */
 export type Scope = (student: StudentPoints, cell: string) => boolean;
@@ -52,12 +53,12 @@ export function movesSince(
   before: readonly StudentPoints[], after: ClassGrades | undefined,
   {scope, listsFirstGrades = false}: MoveOptions = {},
 ): Moves {
-  const pairs = pairStudents(before, pointsByStudent(after));
+  const pairs = joinRevealed(pairStudents(before, pointsByStudent(after)), after);
   const changes = pairs.flatMap(changesIn);
   const named = changes.filter(({student, cell}) => scope?.(student, cell) === true);
   const others = changes.filter(({student, cell}) => scope?.(student, cell) !== true);
   const shown = named.filter(change => listsFirstGrades || change.before !== undefined);
-  const count = new Set(others.map(({student}) => student)).size;
+  const moved = [...new Set(others.map(({student}) => student))];
   const listed = (title: string, some: readonly PointChange[]): readonly string[] =>
     (some.length === 0 ? [] : [title, ...some.map(changeInWords)]);
   return {
@@ -66,12 +67,38 @@ export function movesSince(
       ...listed('Changed:', shown),
       ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
     ],
-    verdict: verdictInWords(count, scope),
+    verdict: verdictInWords(moved, scope),
   };
 }
 
-function verdictInWords(count: number, scope: Scope | undefined): string {
-  const students = counted(count, 'student');
+/** Credits the points that a pseudonym had to its students, so a reveal alone is no move. */
+function joinRevealed(
+  pairs: readonly StudentPair[], grades: ClassGrades | undefined,
+): readonly StudentPair[] {
+  const gone = pairs.flatMap(({before, after}) =>
+    (after === undefined && isUnmatched(before!.grade) ? before! : []));
+  if (grades === undefined || gone.length === 0) return pairs;
+  const claims = gone.flatMap(old => grades.people
+    .find({...old.who, ...definedFields({checksum: old.grade.labs[0]?.checksum})})
+    .map(author => ({author, old})));
+  return pairs.filter(({before}) => claims.every(({old}) => old !== before)).map(pair => {
+    const people = (pair.after && grades.rowOf(pair.after.grade)?.people) ?? [];
+    const own = claims.filter(({author}) => people.includes(author)).map(({old}) => old);
+    return {...pair, before: own.reduce(addLackingCells, pair.before)};
+  });
+}
+
+function addLackingCells(own: StudentPoints | undefined, other: StudentPoints): StudentPoints {
+  if (own === undefined) return other;
+  const added = [...other.cells].filter(([cell]) => !own.cells.has(cell));
+  if (added.length === 0) return own;
+  const total = added.reduce((sum, [, points]) => sum + points, own.total ?? 0);
+  return {...own, cells: new Map([...own.cells, ...added]), total};
+}
+
+function verdictInWords(moved: readonly StudentPoints[], scope: Scope | undefined): string {
+  const count = moved.length;
+  const students = sendersInWords(moved.map(({grade}) => grade), ({length}) => length);
   if (scope === undefined) {
     return count === 0 ? 'Nobody\'s points moved.' : `The points of ${students} moved: see above.`;
   }

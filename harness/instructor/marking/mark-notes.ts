@@ -3,7 +3,6 @@
  *
  * Read next: commands/course-mark.ts.
  */
-import {counted} from '../../world/text-layout';
 import {isCancelled, undoneIds} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import type {Change, Edit, Topic} from '../journal/edits';
@@ -12,7 +11,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {findSlot} from '../points/entries';
 import {StaffEntries} from '../points/staff-entries';
 import {mayShowComment} from '../reports/feedback';
-import {countStudents} from '../reports/lab-states';
+import {countMembers, sendersInWords} from '../reports/senders';
 import {describeEntry, describeSubject, quoteSide, quoteValue} from './marking-words';
 import {listMembers, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
@@ -80,11 +79,11 @@ function notesOnMistakes(grades: ClassGrades, {lab, changes}: Edit): readonly st
     const made = grades.grades
       .filter(({comments = []}) => comments.some(comment => comment.mistake === mistake));
     const reached = made.filter(grade => mayShowComment(grade, {lab, text, mistake}));
-    const hiddenCount = countStudents(made) - countStudents(reached);
+    const hiddenCount = countMembers(made) - countMembers(reached);
     const hidden = hiddenCount === 0 ? ''
       : ` The policy hides that failure from ${hiddenCount} more, so they do not get it.`;
     return `The comment on ${describeSubject(grades, mistake)} reaches ${
-      counted(countStudents(reached), 'student')}.${hidden}`;
+      sendersInWords(reached)}.${hidden}`;
   });
 }
 

@@ -14,7 +14,8 @@ import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
 import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
-import {isWaitingSender, listClassRows} from '../reports/anonymous-view';
+import {listClassRows} from '../reports/anonymous-view';
+import {isWaitingSender} from '../reports/senders';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
@@ -115,7 +116,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const begun = columnsOfClass(grades.grades)
     .filter(({name}) => marked.columns.some(column => column.name === name && !column.isShared));
   const students = marked.students().filter(student => marked.hasHandedIn(student));
-  const unmarked = students
+  const unmarked = students.filter(({grade}) => !isWaitingSender(grade))
     .filter(({grade}) => begun.every(({name}) => columnPoints(grade, name) !== undefined))
     .filter(student => rule.isUnmarked(marked.ownerOfStudent(student)));
   if (unmarked.length === 0) return [];

@@ -11,7 +11,6 @@ import {PSEUDONYM} from '../people/anonymity';
 import {platformNameIn} from '../people/identity-keys';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {anonymizeFile, anonymizeGrade} from './anonymous-grade';
 import type {StaffGrade} from './anonymous-grade';
@@ -20,14 +19,13 @@ import {flagsOf} from './html/flags';
 import type {Flag} from './html/flags';
 import {countStudents, labState} from './lab-states';
 import type {StandingPair} from './similar-pairs';
+import {isUnmatched, isWaitingSender} from './senders';
 
 const WORD_BREAK = /[^\w-]+/;
 const HIDDEN_MATTER = 'The details may name a student, so only the terminal shows them. In a ' +
   'course, run: course status';
 
-type Sender = Pick<Grade, 'isAnonymous' | 'isUnlisted' | 'student' | 'students'>;
-
-export function isAnonymous(grade: Sender): boolean {
+export function isAnonymous(grade: Pick<Grade, 'isAnonymous'>): boolean {
   return grade.isAnonymous === true;
 }
 
@@ -93,16 +91,6 @@ export class ClassRows {
 
 export function listClassRows({grades, unreached = []}: ClassGrades): ClassRows {
   return new ClassRows([...grades, ...unreached]);
-}
-
-/** A worksheet or a roster may have said whose submission it is. */
-export function isUnmatched(grade: Sender): boolean {
-  return isAnonymous(grade) && studentsOf(grade).every(({id, email}) => !id && !email);
-}
-
-/** She waits for a line in the class list. Anonymous work is a student's whose name will come. */
-export function isWaitingSender(grade: Sender): boolean {
-  return grade.isUnlisted === true && !isUnmatched(grade);
 }
 
 /** @param flags were found in the whole grade, because confirmations depend on its texts. */

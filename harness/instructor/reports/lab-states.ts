@@ -5,8 +5,8 @@
  * Read next: points/refusals.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
+import {countMembers, isWaitingSender} from './senders';
 
 /** Over several labs, a student is in the first state that applies to any of them. */
 export const LAB_STATES = [
@@ -28,9 +28,9 @@ function isRefusedWhole({refused, refusals, excused}: Grade): boolean {
   return refused !== undefined && refusals === undefined && excused === undefined;
 }
 
-/** Each member of a group counts. */
+/** Each member of a group counts, and a waiting sender does not. */
 export function countStudents(grades: readonly Grade[]): number {
-  return grades.reduce((sum, grade) => sum + Math.max(1, studentsOf(grade).length), 0);
+  return countMembers(grades.filter(grade => !isWaitingSender(grade)));
 }
 
 /** Counts students. The result has "graded", and each other state that somebody is in. */

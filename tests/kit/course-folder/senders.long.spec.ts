@@ -11,7 +11,7 @@ import {currentGrades} from '../../../harness/instructor/course-folder/course-jo
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import {textOf} from '../grade/reports/html/made-pages';
 import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
-import {ADJUSTMENT, expectSaved, TrialPage} from './trial-page';
+import {ADJUSTMENT, COMMENT, expectSaved, TrialPage} from './trial-page';
 
 const CLASS = [0, 1, 2, 3, 4];
 const MOODLE = {platform: 'moodle', gradebook: undefined};
@@ -63,6 +63,36 @@ describe('a sender', () => {
       await report();
       expect(trial.read('results/totals.csv')).to.match(/^s200,.*Not in students\.csv/m);
       expect(readPage('feedback/s200')).to.include('Oral check').and.not.include('Not handed in');
+    });
+
+    it('is not counted with a mistake, a rubric or the students whose points moved', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/s200', 4);
+      trial.handIn('lab1/s201', 4);
+      await gradeClass(1);
+      const page = new TrialPage(trial);
+      for (const who of ['s100', 's200']) {
+        expectSaved(who === 's100' ? page.add(who, COMMENT, {value: 'Untidy', points: '-1'})
+          : page.tick(who, 'Untidy'));
+      }
+      await report();
+      expect(readPage('report/lab-1')).to.include('5 students The code fails')
+        .and.include('cost 15 points').and.match(/Item 1 .1 Untidy/);
+      expect(status()).to.include('4 students are not marked');
+      expect(page.describe().mistakes[0]!.studentCount).to.equal(5);
+      const [file] = fs.readdirSync(`${trial.folder}/results/report/mistakes`);
+      expect(textOf(trial.read(`results/report/mistakes/${file}`)))
+        .to.include('5 students and 2 waiting senders made this mistake');
+      trial.corrections[1] = 1;
+      expect(await trial.regrade()).to.include('of 5 students and 2 waiting senders moved');
+    });
+
+    it('adds no mistake of her own to the class page', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/s100', 10);
+      trial.handIn('lab1/s200', 4);
+      await trial.grade(1, 'lab1');
+      expect(readPage('report/lab-1')).to.include('No mistake was found');
     });
 
     it('stops waiting when she enrols, and keeps her marks', async () => {
@@ -125,6 +155,7 @@ describe('a sender', () => {
       for (const n of CLASS) trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2);
       const printed = await trial.grade(2, 'hidden', {moodle: writeWorksheet()});
       expect(printed).to.include('Nobody else\'s points moved').and.not.include('New in the class');
+      expect(printed).not.to.match(/nothing of theirs|1 log|total \/20/);
       for (const folder of ['feedback', 'report/submissions']) {
         const page = readPage(`${folder}/${onMoodle('Participant_601')}`);
         expect(page).to.include('2 of 10').and.not.match(/of 20|lab 1|late days? left/i);
@@ -133,6 +164,20 @@ describe('a sender', () => {
       for (const name of NAMES) expect(readPage('report/lab-2')).not.to.include(name);
       expect(trial.read('results/moodle-worksheet.csv')).to.match(/601,2\b.*605,6\b/s);
       expect(trial.read('results/moodle.csv')).to.include('s104').and.not.include('Lab 2');
+    });
+
+    it('shows at the reveal only the points that differ from those without a name', async () => {
+      begin({...MOODLE, late: {penaltyPerDay: 0.1, daysFree: 1}});
+      trial.handIn('s100', 8, {day: 1});
+      await trial.grade(1, 's100');
+      for (const n of CLASS) {
+        trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2, {day: 1});
+        trial.handIn(`named/${onMoodle(`${NAMES[n]}_${601 + n}`)}`, n + 2, {day: 1});
+      }
+      await trial.grade(2, 'hidden', {moodle: writeWorksheet()});
+      const printed = await trial.grade(2, 'named', {moodle: writeWorksheet({hasNames: true})});
+      expect(printed.match(/^ .* -> .*/gm)).to.deep.equal(['  Ada Lovelace (s100)  lab 2: 2 -> 1']);
+      expect(printed).to.include('Nobody else\'s points moved');
     });
 
     /** Each gives a student's submission and its file, first without her name and then with it. */

@@ -28,7 +28,7 @@ export function addMistakeAnswers(session: Session): readonly (() => void)[] {
 
 function addAnswers(mistake: ListedMistake, parent: HTMLElement, session: Session): () => void {
   const {key: subject, title: label, studentCount} = mistake;
-  const readers = `${studentCount === 1 ? 'anybody' : `all ${studentCount}`} with this mistake`;
+  const readers = `${studentCount <= 1 ? 'anybody' : `all ${studentCount}`} with this mistake`;
   const listEntries = (): ListedMistake['comments'] =>
     (session.lab.mistakes.find(({key}) => key === subject) ?? mistake).comments;
   const answers = new EntryList({

@@ -14,7 +14,7 @@ import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
-import {isUnmatched} from '../anonymous-view';
+import {isUnmatched} from '../senders';
 import {IN_TEXT, listShown, summarizeItems} from '../matters';
 import {fillColumn} from './canvas-column';
 import {TEST_STUDENT} from './gradebook-people';

@@ -13,6 +13,7 @@ import {groupedBy} from '../../../system/grouped-by';
 import {nameList} from '../../people/name-list';
 import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
+import {ClassRows} from '../anonymous-view';
 import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
@@ -201,6 +202,9 @@ function tellMissing(
   const remedy = 'Send them their page, or grade a download that includes them. ' +
     listPages(waiting, all);
   tellMatter(context, why, waiting, {kind: 'not in the download', words: NO_PAGE, remedy});
+  // Any student may be the author of an anonymous upload.
+  const rows = new ClassRows(all);
+  if (context.uploadLabs?.some(lab => rows.hidesNames(lab))) return;
   // A student who missed the lab has no page of it to wait for.
   const missing = grades.filter(grade => !hasLab(grade)).map(grade => {
     const names = studentsOf(grade).flatMap(({name}) => name ?? []);

@@ -12,7 +12,7 @@ import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints, settledPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
-import {isWaitingSender} from '../anonymous-view';
+import {isWaitingSender} from '../senders';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {isAddress} from '../../people/identity-keys';

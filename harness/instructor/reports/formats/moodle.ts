@@ -8,7 +8,8 @@
 import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
-import {ClassRows, isUnmatched} from '../anonymous-view';
+import {ClassRows} from '../anonymous-view';
+import {isUnmatched} from '../senders';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {

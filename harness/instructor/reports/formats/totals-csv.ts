@@ -11,7 +11,7 @@ import {awaitedTimeSentences} from '../../points/awaiting-time';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
-import {isWaitingSender} from '../anonymous-view';
+import {isWaitingSender} from '../senders';
 import {refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {listStepSentences} from '../step-gains';

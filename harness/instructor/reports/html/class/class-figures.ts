@@ -5,7 +5,7 @@
  * nothing for them.
  * Read next: class-page.ts.
  */
-import {isWaitingSender} from '../../anonymous-view';
+import {isWaitingSender} from '../../senders';
 import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';

@@ -9,7 +9,6 @@ import {isAwaitingTime} from '../../../points/awaiting-time';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../points/extras';
 import {earnedPoints, finalPoints} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
-import {isWaitingSender} from '../../anonymous-view';
 import {countStudents, labState} from '../../lab-states';
 import type {MadeMistake} from '../../mistakes';
 import {linkTo, shortLabName} from '../class-view';
@@ -46,7 +45,7 @@ export function classTable(view: ClassView, scope: ClassScope): Content {
   const words = lab === undefined ? ['Notes'] : ['Status', 'First problem, and notes'];
   const firstMistakes = findFirstMistakes(scope);
   const rows = sortRows(view.entries, lab).map(entry => html`<tr ${filterMarks(entry)}
-data-students="${isWaitingSender(entry.grade) ? 0 : countStudents([entry.grade])}"
+data-students="${countStudents([entry.grade])}"
 data-points="${pointsMarks(entry.grade, columns)}"><th scope="row">${linkTo(entry, {lab})}${
     whoInWords(entry)}</th>
 ${columns.map(column => pointsCell(entry.grade, column))}

@@ -19,13 +19,13 @@ const MISTAKES_SHOWN = 4;
 const EXACT_COST_MAX = 10;
 
 /** Returns the mistakes of the first screen, the most common first. */
-export function leadingMistakes({mistakes}: ClassScope): readonly ClassMistake[] {
-  return mistakes.filter(mistake => !isNotCompiling(mistake)).slice(0, MISTAKES_SHOWN)
+export function leadingMistakes(scope: ClassScope): readonly ClassMistake[] {
+  return listOfStudents(scope).filter(mistake => !isNotCompiling(mistake)).slice(0, MISTAKES_SHOWN)
     .sort(moreCommonFirst);
 }
 
 export function mistakeList(view: ClassView, scope: ClassScope): Content {
-  const {mistakes} = scope;
+  const mistakes = listOfStudents(scope);
   const shown = leadingMistakes(scope);
   const others = mistakes.filter(mistake => !shown.includes(mistake)).sort(moreCommonFirst);
   const rows = (some: readonly ClassMistake[]): Content => (some.length === 0 ? NOTHING
@@ -53,6 +53,11 @@ export function mistakeFile({id}: Pick<ClassMistake, 'id'>, kind: 'code' | 'run'
 /** Returns the staff's comment on a mistake, if they have written one. */
 export function findComment({id, grades}: ClassMistake): string | undefined {
   return grades[0]?.comments?.find(({mistake}) => mistake === id)?.text;
+}
+
+/** Leaves out the mistakes that only waiting senders make. */
+function listOfStudents({mistakes}: ClassScope): readonly ClassMistake[] {
+  return mistakes.filter(({grades}) => countStudents(grades) > 0);
 }
 
 function moreCommonFirst(first: ClassMistake, second: ClassMistake): number {

@@ -9,7 +9,6 @@ import type {CodePlace} from '../../../../report/failure-card';
 import {groupedBy} from '../../../../system/grouped-by';
 import {HIDDEN_CODE} from '../../anonymous-grade';
 import {isAnonymous} from '../../anonymous-view';
-import {countStudents} from '../../lab-states';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {showsMistake} from '../../shown-run';
@@ -20,13 +19,14 @@ import type {CodeFile} from '../code/code-file';
 import {CODE_STYLE} from '../code/code-style';
 import type {SubmittedCode} from '../code/submitted-code';
 import type {Content} from '../markup';
-import {NOTHING, brief, countOf, html, joined} from '../markup';
+import {NOTHING, brief, html, joined} from '../markup';
 import {page} from '../page';
 import {markedText, staffNote} from '../prose';
 import {classHeader} from './class-page';
 import {CLASS_STYLE} from './class-style';
 import {findComment, mistakeFile} from './mistake-list';
 import {hasRunForClass} from './run-page';
+import {sendersInWords} from '../../senders';
 
 /** Each excerpt costs a parse, so further students are only named. */
 const EXCERPTS_MAX = 150;
@@ -66,7 +66,7 @@ ${group[0]!.content}</article>\n`);
     controls: !hasRunForClass(mistake) ? NOTHING
       : html`<a class="button" href="../${mistakeFile(mistake, 'run')}">Show in class</a>`,
     main: html`<h1>${brief(title, 200)}</h1>
-<p class="lead">${countOf(countStudents(grades), 'student')} made this mistake in lab ${lab}.${
+<p class="lead">${sendersInWords(grades)} made this mistake in lab ${lab}.${
   harm === 'data' ? html` <span class="failed">It can lose data.</span>` : NOTHING}</p>
 <p>For example: ${markedText(brief(example.reason ?? example.title, CLAIM_LENGTH_MAX))}</p>
 <div id="answer" data-mistake="${mistake.id}">${commentPart(mistake, view)}</div>

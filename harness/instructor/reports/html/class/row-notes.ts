@@ -8,7 +8,7 @@ import {gradedExtras} from '../../../points/extras';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime} from '../../../points/lateness';
 import {needsUnwrittenCode} from '../../../points/missing-files';
-import {isWaitingSender} from '../../anonymous-view';
+import {isWaitingSender} from '../../senders';
 import {labState} from '../../lab-states';
 import {describeMissingFiles} from '../../missing-file-words';
 import {isNotCompiling} from '../../mistakes';

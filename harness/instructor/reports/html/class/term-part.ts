@@ -14,9 +14,11 @@ import {linkTo, submissionsInWords} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';
 import {scrolling} from '../page';
+import {isWaitingSender} from '../../senders';
 
 export function termSection(view: ClassView): Content {
-  const {entries, labs} = view;
+  const {labs} = view;
+  const entries = view.entries.filter(({grade}) => !isWaitingSender(grade));
   const grades = listStudentGrades(entries.map(({grade}) => grade));
   return html`<section aria-labelledby="term"><h2 id="term">Over the semester</h2>
 ${scrolling('Each lab over the semester', html`<table><thead><tr><th scope="col">Lab</th>

@@ -4,7 +4,7 @@
  * Read next: class-states.ts, which says who is in which state.
  */
 import {groupedBy} from '../../../../system/grouped-by';
-import {isWaitingSender} from '../../anonymous-view';
+import {isWaitingSender} from '../../senders';
 import {countStudents} from '../../lab-states';
 import type {State} from './class-states';
 import {STATES, whereIn} from './class-states';
