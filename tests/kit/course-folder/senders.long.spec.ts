@@ -207,6 +207,16 @@ describe('a sender', () => {
         });
       }
 
+      it(`leaves no row behind on ${platform}, if her broken zip was repaired`, async () => {
+        begin({late: {}});
+        const [hidden, named] = nameUploads(1);
+        trial.write(`hidden/${hidden![1]}`, 'no zip');
+        trial.write(`named/${named![1]}`, ZIP);
+        await trial.grade(1, 'hidden');
+        await trial.grade(1, 'named');
+        expect(status()).not.to.include(hidden![0]);
+      });
+
       const DOUBTFUL = {'is refused': 'no zip', 'has no file of its lab': OTHER_LAB};
       for (const [doubt, bytes] of Object.entries(DOUBTFUL)) {
         it(`keeps the confirmation of an upload that ${doubt} on ${platform}`, async () => {
