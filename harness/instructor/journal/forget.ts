@@ -115,11 +115,21 @@ function refuseMoves(pairs: readonly StudentPair[], label: string): void {
 class Rewrite {
   /** New names of the shared submissions whose names tell the student. */
   readonly renamed = new Map<string, string>();
+  /** The anonymous uploads of others stay, because marks follow the reveal through them. */
+  private readonly revealed: HandIn[] = [];
+  /** These anonymous uploads may be the student's. Each has come again with a name. */
+  private readonly droppedPseudonyms = new Set<string>();
 
   constructor(
     private readonly student: ForgottenStudent, private readonly people: People,
     tombstone: Tombstone,
   ) {
+    for (const {handIn, authors} of people.listRevealed()) {
+      if (authors.length > 0 && !authors.includes(student.person)) this.revealed.push(handIn);
+      else this.droppedPseudonyms.add(handIn.submission);
+    }
+    for (const {submission} of this.revealed) this.droppedPseudonyms.delete(submission);
+    for (const name of student.ofOthers) this.droppedPseudonyms.delete(name);
     for (const part of people.parts) {
       const {submission, stated} = part.handIn;
       const owners = this.findTold(part);
@@ -133,7 +143,10 @@ class Rewrite {
   }
 
   *lines(handIns: HandIns): Generator<JournalLine> {
-    const kept = this.people.parts.flatMap(part => this.handIn(part.handIn, this.findTold(part)));
+    const {parts, sightings} = this.people;
+    const ranks = new Map(sightings.parts.map(({handIn}, rank) => [handIn.position, rank]));
+    const kept = parts.flatMap(part => this.handIn(part.handIn, this.findTold(part)))
+      .concat(this.revealed).sort((a, b) => ranks.get(a.position)! - ranks.get(b.position)!);
     for (const line of linesThatStand(runsThatStand(handIns), handIns, kept)) {
       yield* this.line(line, kept);
     }
@@ -194,6 +207,7 @@ class Rewrite {
     const students = this.remaining(
       studentsOf(member), register.peopleBehind(sightings.ofMember(member, line)));
     if (students === undefined || this.student.submissions.has(member.name)) return [];
+    if (this.droppedPseudonyms.has(member.name)) return [];
     const name = this.renamed.get(member.name) ?? member.name;
     const keepsUploads = uploads !== undefined && name === member.name &&
       !uploads.some(file => this.student.isMentionedIn(file));

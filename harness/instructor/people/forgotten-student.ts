@@ -3,6 +3,7 @@
  *
  * Read next: journal/forget.ts; course-folder/forget-files.ts.
  */
+import {groupedBy} from '../../system/grouped-by';
 import type {Student} from '../points/grade';
 import type {Policy} from '../points/policy';
 import {EXTRAS} from '../points/extras';
@@ -12,6 +13,7 @@ import {isTextCell} from '../journal/acts';
 import type {ActLine, StudentReference} from '../journal/acts';
 import type {Edit, Owner} from '../journal/edits';
 import type {WorksheetRecord} from '../journal/worksheets';
+import {areSamePeople} from './declared-teams';
 import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {People} from './people';
 import type {Person} from './register';
@@ -40,8 +42,11 @@ export class ForgottenStudent {
   constructor(readonly person: Person, private readonly people: People) {
     const others = [...people.everybody].filter(([other]) => other !== person);
     this.ofOthers = new Set(others.flatMap(([, names]) => names));
-    this.submissions =
-      new Set(people.everybody.get(person)?.filter(name => !this.ofOthers.has(name)));
+    const pseudonyms = [...groupedBy(people.listRevealed(), ({handIn}) => handIn.submission)]
+      .filter(([, own]) => own.every(({authors}) => areSamePeople(authors, [person])))
+      .map(([pseudonym]) => pseudonym);
+    this.submissions = new Set([...people.everybody.get(person) ?? [], ...pseudonyms]
+      .filter(name => !this.ofOthers.has(name)));
     const {name = ''} = person.student ?? {};
     const hasNamesake =
       others.some(([{student}]) => nameKey(student?.name ?? '') === nameKey(name));

@@ -71,6 +71,12 @@ export class People {
   readonly anonymity: Anonymity;
   readonly sightings: Sightings;
   readonly register: Register;
+  /** Lists the anonymous uploads that came again with names. Their authors may be unclear. */
+  readonly listRevealed = computedOnce(() =>
+    this.sightings.parts.filter(part => this.revealed.isReplaced(part)).map(({handIn}) => {
+      const checksum = handIn.digest === '' ? undefined : checksumOf(handIn.digest);
+      return {handIn, authors: this.findAuthors(handIn.submission, checksum)};
+    }));
   private readonly revealed: RevealedUploads;
   private readonly seen = new Map<Person, Seen>();
   /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */

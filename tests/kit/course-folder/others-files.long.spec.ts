@@ -1,5 +1,6 @@
 /** No command of a course deletes or replaces a file that the kit did not write. */
 import {expect} from 'chai';
+import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
@@ -171,6 +172,21 @@ describe('somebody\'s own files in a course', () => {
       expect(read('former/edited-1/canvas.csv')).to.equal(exported);
     });
   }
+
+  it('lose a forgotten student\'s page, even under the pseudonym of that time', async () => {
+    const gradeLab2 = (...senders: string[]): Promise<string> => {
+      senders.forEach((sender, n) =>
+        course.write(`${senders[0]}/${sender}_assignsubmission_file/network.ts`, `// ${n + 5}`));
+      return course.grade(2, senders[0]!, {anyway: true});
+    };
+    await gradeLab2('Participant_11', 'Participant_12');
+    removeNow(at('.kit-files'));
+    await gradeLab2('Ada Lovelace_11', 'Ben Moog_12');
+    expect(await forget()).not.to.include('is unfinished');
+    expect(Object.keys(unzipSync(fs.readFileSync(at('former/edited-1/feedback.zip')))))
+      .to.deep.equal(['Participant_11_assignsubmission_file/feedback.html']);
+    expect(read('journal.jsonl')).not.to.include('Participant_12');
+  });
 
   it('are not confused with the reports of a command that was killed', async () => {
     const {renameSync} = fs;
