@@ -213,13 +213,27 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
     const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
       matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
-        {kind, lab: labs[0], facts: [labs, source, notes]}, grades));
+        {kind, lab: labs[0], facts: notes.map(note => locateNote(note, act, grades))}, grades));
     return [
       ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
       ...findLeftBehind(act, finding, grades).map(ofLabs),
     ];
   });
   return [...ofDownloads, ...findIgnoredWorksheets(grades)];
+}
+
+/** A note has only words, so its first place in the journal stands for it in a confirmation. */
+function locateNote(note: string, {id, labs, source}: GradingAct, grades: ClassGrades): string {
+  const ofDownload = new Set(listGradings(grades)
+    .filter(act => act.source === source && String(act.labs) === String(labs))
+    .map(act => act.id));
+  const places = grades.journal?.doubts?.flatMap(({at, finding}) => {
+    if (finding.kind !== 'download' || !ofDownload.has(finding.act)) return [];
+    const position = [...finding.doubts, ...finding.warnings].indexOf(note);
+    return position < 0 ? [] : `${at} ${position}`;
+  });
+  // Before schema 9, a grading's notes were in a file.
+  return places?.sort()[0] ?? id;
 }
 
 function listStanding(findings: Findings, grades: ClassGrades): readonly Download[] {

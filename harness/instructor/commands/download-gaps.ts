@@ -64,12 +64,14 @@ export function findDownloadGaps(
 
 export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
   const pushes = listStudentLabs(grades).flatMap(({grade: {submission}, lab, attempts}) =>
-    attempts.listDoubts().map(why => ({submission, lab, why})));
+    attempts.listDoubts().map(doubt => ({submission, lab, ...doubt})));
   // One push may count for several labs.
   const byText = groupedBy(pushes, ({submission, why}) => oneLine(`${submission}: ${why}`));
   const items = [...byText].flatMap(([shown, own]) => {
-    const item = {shown, submission: own[0]!.submission, labs: own.map(({lab}) => lab)};
-    return unlessConfirmed(item, {kind: 'push', facts: [own[0]!.why]}, grades);
+    const labs = [...new Set(own.map(({lab}) => lab))];
+    const item = {shown, submission: own[0]!.submission, labs};
+    const facts = [...new Set(own.map(({push}) => push))].sort();
+    return unlessConfirmed(item, {kind: 'push', facts}, grades);
   });
   const {labs = [], codedItems = []} = summarizeItems(items, ['push', 'pushes']);
   let remedy = 'Correct or delete such a push in the download, and grade that again';

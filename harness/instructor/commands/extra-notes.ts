@@ -89,7 +89,7 @@ function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Matter
   const what = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
     'submission, so its column decided (write "SUBMISSION / ID" for each student whom you mean' +
     `${adviseConfirming('if all are right,', grades)})`;
-  const doubt = {kind: 'twofold', facts: [kind, items.toSorted()]};
+  const doubt = {kind: 'twofold', facts: [kind, words.map(word => JSON.stringify(word)).sort()]};
   return listingMatter(what, items.map(shown => ({shown})),
     ['word names a student and a submission', 'words name a student and a submission'], IN_TEXT)
     .flatMap(matter => offerConfirmation(matter, doubt, grades));

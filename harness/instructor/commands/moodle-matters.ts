@@ -196,12 +196,8 @@ class WorksheetCheck {
     const items = rows.map(({grade: {submission}}) => ({submission, labs: [this.lab]}));
     const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
     const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();
-    const lines = [...new Set(rows.map(({entry}) => JSON.stringify([entry.who, entry.dueAt])))];
-    // An older confirmation counts for as long as the headline keeps its words.
-    const old = [words[0], lines.sort()];
-    const former = [['moodle', [], this.lab, old], ['moodle', this.lab, ...old]];
     return listingMatter(what, items, words, remedy)
-      .flatMap(matter => this.confirmable(matter, {kind, people, facts, former}));
+      .flatMap(matter => this.confirmable(matter, {kind, people, facts}));
   }
 
   private confirmable(matter: Matter, doubt: Doubt): readonly Matter[] {

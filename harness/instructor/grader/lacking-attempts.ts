@@ -61,12 +61,12 @@ export class LabAttempts {
     });
   }
 
-  /** Describes the pushes that may count, but are unreadable or late by an estimated time. */
-  listDoubts(): readonly string[] {
-    const doubts = this.recorded.flatMap(line => this.listCandidates(this.listAttempts(line)))
+  /** Lists the pushes that may count, but are unreadable or late by an estimated time. */
+  listDoubts(): readonly {readonly why: string; readonly push: string}[] {
+    return this.recorded.flatMap(line => this.listCandidates(this.listAttempts(line)))
       .filter(attempt => attempt.checksum === '' || this.isLateByPlatform(attempt))
-      .flatMap(({doubt}) => doubt ?? []);
-    return [...new Set(doubts)];
+      .flatMap(({attemptAt, checksum, doubt}) =>
+        (doubt === undefined ? [] : {why: doubt, push: `${attemptAt} ${checksum}`}));
   }
 
   /** Returns a line of a download whose other attempts, if it had any, are not on record. */

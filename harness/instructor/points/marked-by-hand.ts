@@ -7,6 +7,7 @@
  */
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import type {Row} from '../people/people';
+import type {HandIn} from '../journal/hand-ins';
 import type {Person} from '../people/register';
 import type {ClassGrades} from './class-grades';
 import {withoutConfirmations} from './confirmations';
@@ -23,7 +24,7 @@ export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly numb
   return [...labs].filter(lab => {
     const checksum = grade.labs.find(graded => graded.lab === lab)?.checksum ?? '';
     // A refused submission has no checksum, so only the time tells which one was marked.
-    const since = checksum === '' ? findRefusalTime(row, lab) : '';
+    const since = checksum === '' ? findRefusalTime(row, lab, grades) : '';
     const isOnIt = ({basis, act}: Version): boolean =>
       basis?.lab === lab && basis.checksum === checksum && act.at >= since;
     return marksByMember.every(marks =>
@@ -55,11 +56,17 @@ function isForClass({people}: ClassGrades, {act}: Version, {handIns}: Row): bool
   return namedStudents(act).some(who => !people.find(who).some(person => members.has(person)));
 }
 
-/** Grading one download again brings no new submission. */
-function findRefusalTime({handIns}: Row, lab: number): string {
-  const ofLab = handIns.filter(({assignment}) => assignment.includes(lab));
+/** Grading one download again brings no new submission, and neither does the reveal of names. */
+export function findRefusalTime(row: Row, lab: number, {people}: ClassGrades): string {
+  const isOfLab = ({assignment}: HandIn): boolean => assignment.includes(lab);
+  const ofLab = row.handIns.filter(isOfLab);
   const newest = ofLab.at(-1);
-  const first = ofLab.find(({refused, stated}) =>
-    refused === newest!.refused && stated.submittedAt === newest!.stated.submittedAt);
-  return first?.at ?? '';
+  if (newest === undefined) return '';
+  const time = newest.stated.submittedAt;
+  const hidden = people.listRevealed()
+    .filter(({handIn, authors}) => isOfLab(handIn) && authors.some(one => row.people.includes(one)))
+    .map(({handIn}) => handIn)
+    .filter(({stated: {submittedAt = time}}) => submittedAt === (time ?? submittedAt));
+  const same = [...hidden, ...ofLab.filter(({stated}) => stated.submittedAt === time)];
+  return same.find(({refused}) => refused === newest.refused)?.at ?? '';
 }

@@ -71,7 +71,9 @@ export function listPersonalParts(
       ...labs.filter(({lab}) => shared.labs.every(own => own.lab !== lab))
         .map(({lab, checksum, points}) => ({lab, checksum, points})),
       ...excused.map(lab => ({lab})),
-      ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])),
+      // A refusal's reason is the kit's sentence, and no fact.
+      ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])
+        .map(entry => (list === 'refusals' ? {...entry, reason: undefined} : entry))),
       ...subtract(listShownComments(member), shared.comments),
     ];
     const facts = [unshared.filter(({lab = 0}) => group.labs.includes(lab)), override].flat();

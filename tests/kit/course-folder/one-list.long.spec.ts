@@ -69,8 +69,12 @@ describe('the list of a course', () => {
   });
 
   it('counts the codes of version 0.9.0, each for its own student', async () => {
-    await gradeDoubtfulLab();
-    await adjust('s102', '1', '0', 'checked e4b7c3');
+    const override = {points: 5, why: 'oral'};
+    trial.edit({students: {s102: {override}, s103: {override}}});
+    for (const id of ['s102', 's103']) trial.handIn(`lab1/${id}`, 8);
+    await trial.grade(1, 'lab1');
+    await adjust('s103', '1', '+1');
+    await adjust('s102', '1', '+1', 'checked 217b55');
     expect(status()).to.match(/s103 \[\w{6}\]/).and.not.match(/s102 \[\w{6}\]/);
   });
 

@@ -8,7 +8,7 @@ import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../grader/sandbox/sandbo
 import type {ClassGrades} from '../../points/class-grades';
 import type {Confirmable} from '../../points/confirmations';
 import type {Grade, LabGrade} from '../../points/grade';
-import {findMarkedLabs} from '../../points/marked-by-hand';
+import {findMarkedLabs, findRefusalTime} from '../../points/marked-by-hand';
 import {describeRefusals, labState} from '../lab-states';
 import {unlessConfirmed} from '../matters';
 import {notLoaded} from '../not-loaded';
@@ -107,9 +107,7 @@ export function findOpenFlags(grade: Grade, grades: ClassGrades): readonly Flag[
     const {kind} = flag;
     if (!CONFIRMABLE.includes(kind)) return flag;
     const item = {submission: grade.submission, labs: findLabs(grade, flag).map(({lab}) => lab)};
-    const facts = identifyWork(grade, flag);
-    const former = kind === 'refused' ? [[kind, flag.text, flag.place, facts[1]]] : [];
-    return unlessConfirmed(item, {kind, facts, former}, grades)
+    return unlessConfirmed(item, {kind, facts: identifyWork(grade, flag, grades)}, grades)
       .map(({code, confirms}) => ({...flag, code, confirms}));
   });
 }
@@ -123,16 +121,18 @@ function findLabs(grade: Grade, {kind, text}: Flag): readonly Pick<LabGrade, 'la
 }
 
 /** A later submission may raise a flag with the same words, and needs a look of its own. */
-function identifyWork(grade: Grade, {kind, text}: Flag): readonly unknown[] {
+function identifyWork(grade: Grade, {kind, text}: Flag, grades: ClassGrades): readonly unknown[] {
   const {digest, labs, refusals = []} = grade;
   if (kind === 'files') return [digest];
   if (kind === 'unconfirmed') return findLabs(grade, {kind, text}).map(({checksum}) => checksum);
   // Pasted lines stay in the files of later labs, so their places are enough.
   if (kind === 'pasted') return [pastedPlaces(grade)];
-  // The journal has nothing else of a refused upload than its time and its stored reason.
-  return [text, refusals
-    .filter(({reason}) => reason === text)
-    .map(({lab, submittedAt}) => [submittedAt, labs.find(own => own.lab === lab)?.checksum])];
+  // A refused upload has no checksum, so the time of its first grading stands for it.
+  const row = grades.rowOf(grade);
+  return refusals.filter(({reason}) => reason === text).map(({lab, submittedAt}) => [
+    row && findRefusalTime(row, lab, grades), submittedAt,
+    labs.find(own => own.lab === lab)?.checksum,
+  ]);
 }
 
 /** A row still says that its code does not compile, after a mark has settled that. */
