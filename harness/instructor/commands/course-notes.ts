@@ -36,6 +36,9 @@ import {findMatchMatters, notesOnSuggestions} from './match-matters';
 const RESTORED_IDS =
   'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
 
+const NO_TERM = 'They have no 0 for missing work, even if version 0.11.0 gave one, and their ' +
+  'maximum has only the labs that they have handed in';
+
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
   return [
@@ -103,7 +106,8 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   return [
     ...listed.size === 0 ? asHarmless([ofEmptyList]) : [],
     ...waiting.map(matter => ({...matter, text: `${matter.text}. Add them there, name their ` +
-      `students with ${listOwnerOptions(grades.people)}, or run: course withdraw NAME LAB`})),
+      `students with ${listOwnerOptions(grades.people)}, or run: course withdraw NAME LAB. ` +
+      NO_TERM})),
     ...findWaitingForNames(anonymous, grades),
     ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
       'takes their points', listItems(person => hidden.has(person)),
@@ -131,7 +135,8 @@ function findWaitingForNames(
   const remedy = isOfMoodle ? `Grade the download again, and give ${GIVE_WORKSHEET}`
     : 'Once Canvas shows the names, download the submissions and grade them again';
   return listingMatter('These submissions are anonymous, so no gradebook takes their points yet',
-    items, ['submission is anonymous', 'submissions are anonymous'], remedy);
+    items, ['submission is anonymous', 'submissions are anonymous'], remedy)
+    .map(matter => ({...matter, text: `${matter.text}. ${NO_TERM}`}));
 }
 
 /** An empty entry in the policy's students, "ID": {}, says so too. */

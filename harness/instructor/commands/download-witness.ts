@@ -5,8 +5,11 @@
  * worksheet from Moodle gets no such witness, because Moodle leaves students out of its downloads.
  * Read next: points/witnesses.ts; points/class-download.ts.
  */
+import {definedFields} from '../../host/json';
 import type {ClassOptions} from '../grader/grade-class';
+import {stemOf} from '../grader/intake/open-file-tree';
 import type {Absence, ActLine} from '../journal/acts';
+import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
 import {listWorksheets} from '../journal/worksheets';
 import {referToPerson} from '../people/find-student';
@@ -30,19 +33,35 @@ export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
   if (run.act?.type !== 'grade') return run;
   const members = classListsIn(grades.people.runs).at(-1)?.members ?? [];
   const download = {...foreseeRun(setup, members), atMs: Date.parse(run.act.at)};
-  const absences = run.act.labs
-    .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0)
-    .flatMap(lab => findAbsence(lab, download, grades) ?? []);
-  const act: ActLine = {...run.act, ...absences.length > 0 && {absences}};
+  const labs = run.act.labs
+    .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0);
+  const absences = labs.flatMap(lab => findAbsence(lab, download, grades) ?? []);
+  const timedAbsences = labs.flatMap(lab => {
+    const who = findListed(listTimedLines(setup, lab), lab, download, grades).flat()
+      .filter(person => grades.people.listed.has(person))
+      .map(person => referToPerson(person, grades.people, lab));
+    return who.length === 0 ? [] : {lab, who};
+  });
+  const act: ActLine = {
+    ...run.act, ...absences.length > 0 && {absences},
+    ...timedAbsences.length > 0 && {timedAbsences},
+  };
   return {...run, act, bringsWitness: bringsWitness(act, grades)};
 }
 
-/** Lists the owners of each submission, as the students of these grades. */
-function listOwners(
-  lab: number, download: Download, {people}: ClassGrades,
+/** Lists the roster's lines that have a time in this lab, but no files. */
+function listTimedLines({unusedLines = []}: Setup, lab: number): readonly Member[] {
+  return unusedLines
+    .filter(line => (line.submittedAtByLab?.[lab] ?? line.submittedAt) !== undefined)
+    .map(({name, student, students}) =>
+      ({name: stemOf(name), handedInNothing: true, ...definedFields({student, students})}));
+}
+
+/** Lists the owners of each line, as the students of these grades. */
+function findListed(
+  senders: readonly Member[], lab: number, download: Download, {people}: ClassGrades,
 ): readonly (readonly Person[])[] {
   const {line, classList} = download;
-  const senders = line.members.filter(({handedInNothing}) => handedInNothing !== true);
   // A lone submission is spared the search through the whole class.
   if (people.listed.size === 0 || senders.length < 2) {
     return senders.map(member => people.ownersBehind(member, line, [lab]));
@@ -61,7 +80,8 @@ function findAbsence(lab: number, download: Download, grades: ClassGrades): Abse
   const {people} = grades;
   const present = new Set<Person>();
   let senderCount = 0;
-  for (const owners of listOwners(lab, download, grades)) {
+  const senders = download.line.members.filter(({handedInNothing}) => handedInNothing !== true);
+  for (const owners of findListed(senders, lab, download, grades)) {
     if (owners.some(owner => !present.has(owner))) senderCount++;
     for (const owner of owners) present.add(owner);
   }

@@ -86,6 +86,8 @@ export interface Setup extends Reporting {
   readonly isSample: boolean;
   /** True if a course was given one submission, and no download of the class. */
   readonly isOneSubmission?: boolean;
+  /** The roster's lines for which the download has nothing. */
+  readonly unusedLines?: WhoIsWho['unused'];
   readonly run: ClassOptions;
   /** To be said before the run. */
   readonly notes: readonly string[];
@@ -146,6 +148,7 @@ export function setUp(
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
     folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
+    unusedLines: all.unused,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample, act,
       ...isSample ? sampleSettings(options, from.policyFile) : {},

@@ -7,6 +7,7 @@
  */
 import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
+import {counted} from '../../world/text-layout';
 import type {CourseFolder} from '../course-folder/course';
 import {listReleases} from '../handout/releases';
 import type {ActLine} from '../journal/acts';
@@ -15,13 +16,14 @@ import type {WorksheetEntry} from '../journal/worksheets';
 import {nameList} from '../people/name-list';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
+import {handedIn} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {lastMomentMs} from '../points/due-day';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {studentLabel} from '../points/point-changes';
 import {dueDatesIn, worthOf} from '../points/policy';
-import {MISSING_WORK, Witnesses} from '../points/witnesses';
+import {findTimedStudents, MISSING_WORK, Witnesses} from '../points/witnesses';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {asRepeated, IN_TEXT, offerConfirmation, summarizeItems} from '../reports/matters';
@@ -45,6 +47,8 @@ export function findMissingWork(grades: ClassGrades): readonly Matter[] {
     const items = students.map(student =>
       ({shown: labelOf(student), submission: student.row.name, labs: [lab]}));
     const text = `No submission for lab ${lab}, and no 0 yet. ${explain(students, lab, grades)}. ` +
+      'To excuse a student, use "excused" in course.json. ' +
+      `To give her more time, run: course extend NAME ${lab} DATE. ` +
       `If they have handed in nothing, give them 0 with: ${HOW_TO_CONFIRM}`;
     // A new deadline makes a new item, because the earlier confirmation came before it.
     const facts = students.map(({deadlineMs, entry}) => `${deadlineMs} ${entry?.state}`).sort();
@@ -87,16 +91,33 @@ function labelOf({person, row}: Overdue): string {
   return studentLabel(person, row.names);
 }
 
-function explain(students: readonly Overdue[], lab: number, {acts}: ClassGrades): string {
-  if (listWorksheets(acts, lab).length === 0) {
-    return 'No download of the whole class has come since the deadline of: ' +
-      `${nameList(students.map(labelOf))}. Grade a fresh one`;
-  }
-  const byReason = groupedBy(students, ({entry}) => describeRow(entry));
+function explain(students: readonly Overdue[], lab: number, grades: ClassGrades): string {
+  const hasWorksheet = listWorksheets(grades.acts, lab).length > 0;
+  const timed = findTimedStudents(grades.acts, grades.people, lab);
+  const byReason = groupedBy(students, ({entry, person, deadlineMs}) => {
+    if (hasWorksheet) return describeRow(entry);
+    return timed.has(person) ? 'A roster gives a submission time, but its download had no work by'
+      : describeDownloads(lab, deadlineMs, grades);
+  });
   return [
     ...[...byReason].map(([reason, own]) => `${reason}: ${nameList(own.map(labelOf))}`),
-    'Grade their work, or give a fresh worksheet of all participants with --moodle',
+    hasWorksheet ? 'Grade their work, or give a fresh worksheet of all participants with --moodle'
+      : 'If there is more work, grade it or a fresh download of the whole class',
   ].join('. ');
+}
+
+function describeDownloads(lab: number, deadlineMs: number, {acts, people}: ClassGrades): string {
+  const gradings = acts.filter(act => act.type === 'grade')
+    .filter(({labs, at}) => labs.includes(lab) && Date.parse(at) > deadlineMs);
+  if (gradings.some(({absences}) => absences?.some(absence => absence.lab === lab))) {
+    return 'When the class\'s download came, these were not yet in students.csv, or not due';
+  }
+  const fullest = Math.max(0, ...people.runs
+    .filter(run => !run.isClassList && gradings.some(({id}) => id === run.act))
+    .map(({members}) => handedIn(members).length));
+  const size = fullest === 0 ? '' : `, and the fullest had ${counted(fullest, 'submission')}`;
+  return 'A download gives zeros if it has several senders and lacks at most a quarter, or two, ' +
+    `of the class. None has done so since the deadline${size}. So these wait`;
 }
 
 function describeRow(entry: WorksheetEntry | undefined): string {

@@ -168,6 +168,8 @@ export type ActDetails =
     readonly worksheet?: WorksheetRecord;
     /** Only a course stores these, since schema 12. */
     readonly absences?: readonly Absence[];
+    /** The download lacked these students, although its roster gave them a submission time. */
+    readonly timedAbsences?: readonly Absence[];
   }
   | {readonly type: 'worksheet'; readonly worksheet: WorksheetRecord}
   | {readonly type: 'regrade'; readonly labs: readonly number[]}

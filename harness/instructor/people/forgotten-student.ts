@@ -141,10 +141,11 @@ export function actWithout(
   });
   if (act.type === 'grade') {
     const source = student.withoutMentions(act.source);
-    const absences = act.absences?.map(({lab, who}) =>
-      ({lab, who: who.filter(one => !isMeant(one) && !student.isMentionedIn(one.submission))}));
+    const [absences, timedAbsences] = [act.absences, act.timedAbsences].map(all => all?.map(
+      ({lab, who}) =>
+        ({lab, who: who.filter(one => !isMeant(one) && !student.isMentionedIn(one.submission))})));
     return {
-      ...act, source, ...absences && {absences},
+      ...act, source, ...absences && {absences}, ...timedAbsences && {timedAbsences},
       ...act.worksheet && {worksheet: withoutRows(act.worksheet)},
     };
   }

@@ -41,6 +41,7 @@ import type {GradedCourse} from './team-uploads';
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
   readonly notes: readonly string[];
   readonly timeColumns?: Listed['timeColumns'];
+  readonly unused?: Listed['unused'];
 }
 
 export interface Sources extends Pick<GradedCourse, 'classList'> {

@@ -11,7 +11,7 @@ import {withSources} from './account-sources';
 import type {FileTimesTest} from './file-times';
 import {roundPoints} from './grade';
 import type {Grade} from './grade';
-import {listOwnSections} from './due-dates';
+import {listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
@@ -236,8 +236,21 @@ function listWithdrawn(row: Row, lab: number, {people}: Class): readonly Version
   return versions.filter(({found}) => found.lab === lab);
 }
 
-type LabStandings = Pick<Grade,
-  'notGraded' | 'missed' | 'unwitnessed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
+function findNotOverdue(
+  row: Row, labs: readonly ClassLab[], dates: DueFor, of: Class,
+): Pick<Grade, 'notOverdue'> {
+  const {policy} = of.run;
+  const lacking = labs.filter(({lab}) => of.isCourse && !isHandedIn(row, lab, of));
+  const notOverdue = lacking.map(({lab}) => {
+    const [own] = ownDueDates(dates, policy, [lab]);
+    const isRunning = own?.because === 'extension' && deadlineMs(lab, dates, policy) >= of.nowMs;
+    return {lab, ...isRunning && {extendedTo: own.dueAt}};
+  });
+  return notOverdue.length === 0 ? {} : {notOverdue};
+}
+
+type LabStandings = Pick<Grade, 'notGraded' | 'missed' | 'unwitnessed' | 'overdue' | 'notOverdue' |
+  'pending' | 'refusals' | 'withdrawn'>;
 
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
@@ -275,6 +288,7 @@ function settledFor(
     ...settled, ...notGraded.length === 0 ? {} : {notGraded},
     ...missed.length === 0 ? {} : {missed}, ...unwitnessed.length === 0 ? {} : {unwitnessed},
     ...overdue.length === 0 ? {} : {overdue: overdue.map(({lab}) => lab)},
+    ...findNotOverdue(row, missing.filter(lab => !overdue.includes(lab)), dates, of),
     ...pending.length === 0 ? {} : {pending},
     ...refusals.length === 0 ? {} : {refusals},
     ...withdrawn.length === 0 ? {} : {withdrawn},

@@ -3,7 +3,7 @@
  *
  * A witness is a download of the class that lacked her, a row of Moodle's worksheet that says
  * "No submission", or a confirmation. It gives a 0 only if it came after her own deadline.
- * Promises: pure. Only an undo takes a witness back.
+ * Promises: pure. Only an undo takes a witness back, but a roster's time outweighs every download.
  * Read next: row-grade.ts, which asks; commands/download-witness.ts; commands/missing-work.ts.
  */
 import type {ActLine} from '../journal/acts';
@@ -45,6 +45,11 @@ export class Witnesses {
       atMs > deadlineMs && (absent.has(person) || isWithdrawn && seen?.has(person) === true));
   }
 
+  /** True if a kit that needed no witnesses has graded this lab. */
+  hasFormerRule(lab: number): boolean {
+    return this.list(lab).some(({absent}) => absent === EVERYBODY);
+  }
+
   private list(lab: number): readonly Witness[] {
     const witnesses = this.witnessesByLab.get(lab) ??
       [...this.listDownloads(lab), ...this.listWorksheets(lab), ...this.listConfirmations(lab)];
@@ -53,12 +58,14 @@ export class Witnesses {
   }
 
   private listDownloads(lab: number): readonly Witness[] {
+    const timed = findTimedStudents(this.acts, this.people, lab);
     return this.acts.flatMap((act): readonly Witness[] => {
       if (act.type !== 'grade' || !act.labs.includes(lab) || act.schema < 5) return [];
       if (act.schema < WITNESS_SCHEMA) return [{atMs: Infinity, absent: EVERYBODY}];
       return (act.absences ?? []).filter(absence => absence.lab === lab).map(({who}) => ({
         atMs: Date.parse(act.at), seen: EVERYBODY,
-        absent: new Set(who.flatMap(reference => this.people.find(reference))),
+        absent: new Set(who.flatMap(reference => this.people.find(reference))
+          .filter(person => !timed.has(person))),
       }));
     });
   }
@@ -77,6 +84,16 @@ export class Witnesses {
       .filter(item => item.lab === lab)
       .map(({act, people}) => ({atMs: Date.parse(act.at), absent: new Set(people)}));
   }
+}
+
+/** Finds the students who have handed in by a roster's word, and their partners. */
+export function findTimedStudents(
+  acts: readonly ActLine[], people: People, lab: number,
+): ReadonlySet<Person> {
+  return new Set(acts.flatMap(act => (act.type === 'grade' ? act.timedAbsences ?? [] : []))
+    .filter(absence => absence.lab === lab)
+    .flatMap(({who}) => who.flatMap(reference => people.find(reference)))
+    .flatMap(person => people.teams.teamOf(person, lab)?.members ?? [person]));
 }
 
 /** Moodle may not know a declared team, so a partner's row in another state speaks for her too. */

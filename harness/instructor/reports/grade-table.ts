@@ -10,7 +10,7 @@ import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../poi
 import {finalPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade} from '../points/grade';
 import {TOTALS_FILE} from './formats/totals-csv';
-import {describeRefusals} from './lab-states';
+import {describeRefusals, isKnownToHaveNothing} from './lab-states';
 import {listMissingFileSentences} from './missing-file-words';
 import {findWorstProblem, labsInWords, signed, unsafeLabs} from './remarks';
 
@@ -96,7 +96,8 @@ function newsOf(grade: Grade): string | undefined {
   if (slips.length > 0) return `look at it: ${slips[0]}`;
   if (override !== undefined) return `by hand: ${override.why}`;
   if (handedInNothing === true) {
-    return grade.unwitnessed ? 'no submission, and no 0 yet' : 'nothing was handed in';
+    if (isKnownToHaveNothing(grade)) return 'nothing was handed in';
+    return grade.unwitnessed ? 'no submission, and no 0 yet' : 'nothing is graded yet';
   }
   const isAllRefused = refused !== undefined && refusals?.length === notGraded?.length;
   if (isAllRefused) return `refused: ${refused}`;

@@ -23,6 +23,12 @@ export function labState(grade: Grade, lab: number): LabState {
   return isRefusedWhole(grade) ? 'refused' : 'handed in nothing';
 }
 
+/** In a course, this takes a witness for each of her labs. Elsewhere the roster says so. */
+export function isKnownToHaveNothing(grade: Grade): boolean {
+  const {handedInNothing, unwitnessed, notOverdue, pending} = grade;
+  return handedInNothing === true && (unwitnessed ?? notOverdue ?? pending) === undefined;
+}
+
 /** A submission that was graded alone has no class, and so no list of refused labs. */
 function isRefusedWhole({refused, refusals, excused}: Grade): boolean {
   return refused !== undefined && refusals === undefined && excused === undefined;

@@ -17,7 +17,7 @@ import {courseMoment, freeTime} from '../points/lateness';
 import {needsUnwrittenCode} from '../points/missing-files';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
-import {refusalSentences} from './lab-states';
+import {isKnownToHaveNothing, refusalSentences} from './lab-states';
 import type {SharedPart} from './shared-feedback';
 import {listStepSentences} from './step-gains';
 
@@ -92,13 +92,13 @@ export function shareOfCap(
 }
 
 export function remarksOn(grade: Grade): readonly string[] {
-  const {labs, handedInNothing, unwitnessed} = grade;
+  const {labs, handedInNothing} = grade;
   const {unit, left} = freeTime(grade);
   const {missed = [], excused = [], ownDueDates = [], withdrawn = []} = grade;
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
     ...handedInNothing === true && withdrawn.length === 0
-      ? [unwitnessed === undefined ? 'Nothing was handed in.' : 'Nothing is graded yet.'] : [],
+      ? [isKnownToHaveNothing(grade) ? 'Nothing was handed in.' : 'Nothing is graded yet.'] : [],
     ...withdrawn.map(lab => `The staff withdrew a submission for lab ${lab}.`),
     ...refusalSentences(grade),
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),

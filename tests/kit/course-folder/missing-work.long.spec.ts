@@ -155,6 +155,58 @@ describe('missing work', () => {
       expect(listZeros()).to.deep.equal(['u8']);
     });
 
+    for (const [kind, header, timed] of [
+      ['a time for everybody', 'file,submitted_at', upTo(11)],
+      ['a time for a few', 'file,submitted_at', [0, 10]],
+      ['a time for the lab', 'file,submitted_at_1', upTo(11)],
+    ] as const) {
+      it(`gives no 0 to a student who has handed in, by a roster with ${kind}`, async () => {
+        const lines = timed.map(n => `u${n},${dueOn(-1)}`);
+        const roster = trial.write('roster.csv', [header, ...lines].join('\n'));
+        expect(lastLine(await grade(upTo(10), {roster}))).to.not.include('Upload ');
+        expect(findItems()[0]!.text).to.match(/roster gives a submission time[^:]*: First10 /);
+        await grade(upTo(9));
+        expect(listZeros()).to.deep.equal(['u11']);
+        await trial.confirmMissing();
+        expect(listZeros()).to.deep.equal(['u10', 'u11']);
+      });
+    }
+
+    it('says why a download that has come gives no 0, and names the ways out', async () => {
+      await grade(upTo(8));
+      expect(findItems()[0]!.text).to.include('the fullest had 8 submissions')
+        .and.to.include('"excused"').and.to.include('course extend NAME 1');
+      await grade(upTo(12));
+      listClass(13);
+      await printedBy(() => reportCourse(trial.open()));
+      expect(findItems()[0]!.text).to.match(/not yet in students\.csv[^:]*: First12 /)
+        .and.to.not.include('No download');
+    });
+
+    it('says "nothing" only of a student with a witness, and names an extension', async () => {
+      trial.reports = ['csv', 'html'];
+      await extend(11);
+      await grade(upTo(10));
+      listClass(13);
+      await printedBy(() => reportCourse(trial.open()));
+      const readColumn = (file: string, title: string): readonly string[] => {
+        const rows = parse<Record<string, string>>(trial.read(file), {columns: true, bom: true});
+        return [10, 11, 12].map(n => rows.find(row => row['student id'] === `u${n}`)![title]!);
+      };
+      expect(readColumn('results/grades.csv', 'handed in'))
+        .to.deep.equal(['nothing', 'unknown', 'unknown']);
+      expect(readColumn('results/totals.csv', 'note')[1]).to.match(/^Lab 1 is extended until /);
+      expect(trial.read('results/report/all.html').match(/data-states="[^"]*nothing/g))
+        .to.have.length(1);
+    });
+
+    it('writes the 0 of a student whose only upload --only has skipped', async () => {
+      await grade(upTo(11));
+      for (const n of [0, 11]) trial.handIn(`second/u${n}`, 8, {version: `second of ${n}`});
+      await trial.grade(2, 'second', {only: ['u0'], anyway: true});
+      expect(listZeros()).to.deep.equal(['u11']);
+    });
+
     it('counts what --only skips', async () => {
       await grade(upTo(11), {only: ['u0']});
       expect(listZeros()).to.deep.equal(['u11']);

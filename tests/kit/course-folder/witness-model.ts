@@ -40,9 +40,6 @@ interface Witness {
   readonly isBinding: boolean;
 }
 
-/** A download may also speak for the students who enrol after it. No term has more of them. */
-const LATER_STUDENTS = 20;
-
 class LabModel {
   private readonly witnesses: Witness[] = [];
   private readonly graded = new Set<number>();
@@ -77,11 +74,11 @@ class LabModel {
     return binding.source;
   }
 
-  hasGradedWork(who: number): boolean {
+  private hasGradedWork(who: number): boolean {
     return this.teamOf(who).some(member => this.graded.has(member));
   }
 
-  hasUpload(who: number): boolean {
+  private hasUpload(who: number): boolean {
     return this.teamOf(who).some(member => this.senders.has(member));
   }
 
@@ -90,8 +87,7 @@ class LabModel {
     for (const who of graded) this.graded.add(who);
     this.isAnonymous ||= isAnonymous === true;
     const present = senders.flatMap(who => this.teamOf(who));
-    const absent = [...Array(this.size + LATER_STUDENTS).keys()]
-      .filter(who => !present.includes(who));
+    const absent = [...Array(this.size).keys()].filter(who => !present.includes(who));
     if (stateByStudent !== undefined) {
       const hasWord = (who: number): boolean => stateByStudent.get(who) === 'No submission';
       for (const who of absent.filter(hasWord)) {
@@ -139,12 +135,5 @@ export function modelZeros(
   const modelByLab = new Map<number, LabModel>(
     EVENT_LABS.map(lab => [lab, new LabModel(lab, setting)]));
   for (const model of modelByLab.values()) for (const fact of facts) model.add(fact);
-  const models = [...modelByLab.values()];
-  return (who, lab) => {
-    const verdict = modelByLab.get(lab)!.judge(who, today);
-    // The reports have no row for a student while all her uploads wait to be graded.
-    const lacksRow =
-      models.some(model => model.hasUpload(who)) && !models.some(model => model.hasGradedWork(who));
-    return lacksRow && verdict !== 'no witness' && verdict !== 'not missing' ? 'either' : verdict;
-  };
+  return (who, lab) => modelByLab.get(lab)!.judge(who, today);
 }

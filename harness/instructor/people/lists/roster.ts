@@ -49,6 +49,8 @@ export interface Listed {
   /** What an instructor should know of the list itself, a line each. */
   readonly notes: readonly string[];
   readonly timeColumns: readonly TimeColumn[];
+  /** The unused lines, with their times. */
+  readonly unused?: readonly Entry[];
 }
 
 export type Absent = Pick<Submission, 'name' | 'student' | 'students' | 'excused'>;
@@ -110,7 +112,7 @@ export function withRoster(
   });
   return {
     submissions: listed, unknown: unknown.map(({name}) => name), timeColumns,
-    missing: without.map(({name}) => name),
+    missing: without.map(({name}) => name), unused: without.filter(entry => !isHere(entry)),
     absent: ofStudents.filter(entry => !isHere(entry)).map(about),
     elsewhere: [...without.filter(isHere).map(about), ...found.flatMap(listOwnExcuses)],
     notes: [

@@ -15,7 +15,7 @@ import {
 import type {Grade, LabGrade, Student} from '../../points/grade';
 import {ClassRows} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
-import {refusalSentences} from '../lab-states';
+import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
 import {listStepSentences} from '../step-gains';
@@ -101,7 +101,7 @@ const RESULT: readonly Column[] = [
   ['safety broken', grade => labsInWords(unsafeLabs(grade))],
   ['never graded', grade => labsInWords(grade.notGraded)],
   ['excused', grade => labsInWords(grade.excused)],
-  ['handed in', grade => (grade.handedInNothing === true ? 'nothing' : 'yes'), 'even if held'],
+  ['handed in', describeHandedIn, 'even if held'],
   ['newest refused', grade => grade.newestRefused],
   ['tutor group', (_, {student}) => student?.section, 'even if held'],
   ['feedback page', (_, {page}) => page],
@@ -160,6 +160,11 @@ export function labsOf(grades: readonly Grade[]): readonly LabGrade[] {
 /** The grader has failed or left the work to another machine, so a 0 would be a wrong grade. */
 function awaitsGrading(grade: Grade): boolean {
   return grade.slips.length > 0 && settledPoints(grade) === undefined;
+}
+
+function describeHandedIn(grade: Grade): string {
+  if (grade.handedInNothing !== true || grade.pending !== undefined) return 'yes';
+  return isKnownToHaveNothing(grade) ? 'nothing' : 'unknown';
 }
 
 function hasStepGains({labs}: Grade): boolean {

@@ -22,7 +22,7 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
 export function resultJson(whole: Grade): string {
   const {
     typeErrorQuote: _quote, accounts: _accounts, timeZone: _timeZone, isAnonymous: _isAnonymous,
-    isUnlisted: _isUnlisted, ...grade
+    isUnlisted: _isUnlisted, notOverdue: _notOverdue, ...grade
   } = whole;
   const labs = grade.labs.map(({brokenEarlier: _broken, earlierStage: _earlier, ...lab}) => ({
     ...lab,

@@ -8,11 +8,12 @@
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../points/awaiting-time';
+import {courseMoment} from '../../points/lateness';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
 import {isWaitingSender} from '../senders';
-import {refusalSentences} from '../lab-states';
+import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {listStepSentences} from '../step-gains';
 import {labsInWords} from '../remarks';
@@ -172,9 +173,13 @@ function describeMissingLines(grade: Grade): readonly string[] {
 function describeMissingLabs(grade: Grade): readonly string[] {
   const {notGraded = [], missed = [], pending = [], withdrawn = [], excused = []} = grade;
   const refused = (grade.refusals ?? []).map(({lab}) => lab);
-  const {unwitnessed = []} = grade;
-  const explained = [...missed, ...unwitnessed, ...pending, ...withdrawn, ...refused];
-  const otherReason = grade.handedInNothing === true ? 'Handed in nothing' : 'No graded submission';
+  const {unwitnessed = [], notOverdue = [], timeZone} = grade;
+  const extended = notOverdue.filter(({lab, extendedTo}) => extendedTo && notGraded.includes(lab));
+  const explained = [
+    ...missed, ...unwitnessed, ...pending, ...withdrawn, ...refused,
+    ...extended.map(({lab}) => lab),
+  ];
+  const otherReason = isKnownToHaveNothing(grade) ? 'Handed in nothing' : 'No graded submission';
   const labsByReason = new Map([
     ['Excused', excused],
     ['A submission was withdrawn', withdrawn],
@@ -185,5 +190,7 @@ function describeMissingLabs(grade: Grade): readonly string[] {
   ]);
   return [...labsByReason]
     .filter(([, labs]) => labs.length > 0)
-    .map(([reason, labs]) => `${reason}: ${labsInWords(labs)}.`);
+    .map(([reason, labs]) => `${reason}: ${labsInWords(labs)}.`)
+    .concat(extended.map(({lab, extendedTo}) =>
+      `Lab ${lab} is extended until ${courseMoment(extendedTo!, {timeZone})}.`));
 }

@@ -10,7 +10,7 @@ import fc from 'fast-check';
 import fs from 'node:fs';
 import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {ALL_TYPES, anySetting, drawEventTerms} from '../../course-folder/drawn-events';
+import {ALL_TYPES, anySetting, drawEventTerms, PLAIN_EVENT} from '../../course-folder/drawn-events';
 import type {TermEvent} from '../../course-folder/drawn-events';
 import {readReport} from '../../course-folder/kit-process';
 import type {KitProcess, Row} from '../../course-folder/kit-process';
@@ -52,11 +52,13 @@ class StoredTerm {
   async compare({released, today}: Kits, {isClone}: {isClone: boolean}): Promise<number> {
     await this.report(released);
     const stored = this.readCells();
+    const storedSenders = this.readSenders();
     const next = await this.readNextCells(released);
     expect(next.join()).to.include(`lab ${NEW_LAB}: 7`);
     if (isClone) this.dropIgnoredFiles();
     await this.report(today);
     expectSameCells(stored, this.readCells(), 'when the term is opened');
+    await this.expectItemOnMoves(today, storedSenders);
     await this.gradeNewLab(today);
     expectSameCells(next, this.readCells(), `after a grading of lab ${NEW_LAB}`);
     for (const command of this.isCourse ? ['undo', 'compact'] : []) {
@@ -79,20 +81,48 @@ class StoredTerm {
     }
   }
 
+  /** A sender outside the class list may lose her zeros and her maximum, if an item says so. */
+  private async expectItemOnMoves(
+    kit: KitProcess, stored: ReadonlyMap<string, string>,
+  ): Promise<void> {
+    const found = this.readSenders();
+    const moved = [...stored].filter(([name, cells]) => found.get(name) !== cells);
+    if (moved.length === 0) return;
+    const words = ['course', 'status', '--course', this.folder];
+    const {out} = await kit.flotilla(words, {now: this.now});
+    const items = out.split('\n').filter(line => /no 0 for missing work.* maximum/.test(line));
+    for (const [name, cells] of moved) {
+      expect(items.join('\n'), `${name}: ${cells} -> ${found.get(name)}\n${out}`).to.include(name);
+    }
+  }
+
+  /** Describes the zeros and the maximum of each sender whom the class list lacks. */
+  private readSenders(): ReadonlyMap<string, string> {
+    const totals = readReport(this.folder, 'totals.csv');
+    const senders = readReport(this.folder, 'grades.csv').filter(row => !this.isStudent(row));
+    return new Map(senders.map(row => {
+      const cells = Object.entries(totals.find(own => nameOf(own) === nameOf(row)) ?? {});
+      const zeroCount = cells.filter(([title, cell]) => /^lab /.test(title) && cell === '0').length;
+      return [nameOf(row), `${zeroCount} zeros, maximum ${row['points most']}`];
+    }));
+  }
+
+  private isStudent({'student id': id = ''}: Row): boolean {
+    return !this.isCourse ||
+      id !== '' && fs.readFileSync(this.at('students.csv'), 'utf8').includes(`${id},`);
+  }
+
   /**
    * Lists texts such as 's100, lab 1: 7'. An empty cell has none.
    *
    * A sender whom the class list lacks is no student. So she has points, but no maximum and no 0.
    */
   private readCells(): readonly string[] {
-    const classList = this.isCourse ? fs.readFileSync(this.at('students.csv'), 'utf8') : undefined;
-    const isStudent = ({'student id': id = ''}: Row): boolean =>
-      classList === undefined || id !== '' && classList.includes(`${id},`);
     const points = readReport(this.folder, 'totals.csv').flatMap(row => Object.entries(row)
       .filter(([title, cell]) => !NO_POINTS.test(title) && cell !== '')
-      .filter(([, cell]) => cell !== '0' || isStudent(row))
+      .filter(([, cell]) => cell !== '0' || this.isStudent(row))
       .map(([title, cell]) => `${nameOf(row)}, ${title.replace(/(?<=^lab \d+) .*/, '')}: ${cell}`));
-    const maxima = readReport(this.folder, 'grades.csv').filter(isStudent)
+    const maxima = readReport(this.folder, 'grades.csv').filter(row => this.isStudent(row))
       .map(row => `${nameOf(row)}, maximum: ${row['points most']}`);
     return [...points, ...maxima].sort();
   }
@@ -180,6 +210,16 @@ describe(`a term that ${LAST_RELEASE} has stored`, () => {
       }), {...randomRuns(counts), seed: SEED});
     });
   }
+
+  it('names a sender outside the class list who loses her 0', async () => {
+    const setting =
+      {size: 3, platform: 'folders', hasPairs: false, lateRule: 'none', times: 'nothing'} as const;
+    await withEventStaff(kits().released, setting, async staff => {
+      await staff.take({...PLAIN_EVENT, type: 'download', wait: 2, hasStranger: true});
+      await staff.take({...PLAIN_EVENT, type: 'download', wait: 4, lab: 2});
+      await new StoredTerm(staff.files.course, staff.now).compare(kits(), {isClone: false});
+    });
+  });
 
   it('keeps its points: thin downloads, file dates, confirmations and undos', async () => {
     let cellCount = 0;

@@ -5,7 +5,7 @@
  * are listed on the class's page and filter its table.
  * Read next: class-filters.ts, who-is-where.ts.
  */
-import {describeRefusals, labState} from '../../lab-states';
+import {describeRefusals, isKnownToHaveNothing, labState} from '../../lab-states';
 import {unsafeLabs} from '../../remarks';
 import type {Entry} from '../class-view';
 import {notLoaded} from '../../not-loaded';
@@ -33,7 +33,7 @@ export function whereIn({grade, flags}: Entry, state: State): readonly number[] 
     case 'look': return whole(flags.length > 0);
     case 'refused':
       return grade.refusals?.map(({lab}) => lab) ?? whole(describeRefusals(grade).length > 0);
-    case 'nothing': return whole(grade.handedInNothing === true);
+    case 'nothing': return whole(isKnownToHaveNothing(grade));
     case 'missing': return grade.notGraded?.filter(lab => labState(grade, lab) !== 'refused') ?? [];
     case 'excused': return grade.excused ?? [];
     case 'held': return whole(grade.held !== undefined);

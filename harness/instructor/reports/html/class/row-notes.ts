@@ -9,7 +9,7 @@ import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime} from '../../../points/lateness';
 import {needsUnwrittenCode} from '../../../points/missing-files';
 import {isWaitingSender} from '../../senders';
-import {labState} from '../../lab-states';
+import {isKnownToHaveNothing, labState} from '../../lab-states';
 import {describeMissingFiles} from '../../missing-file-words';
 import {isNotCompiling} from '../../mistakes';
 import type {MadeMistake} from '../../mistakes';
@@ -98,7 +98,7 @@ function notesOnTerm(grade: Grade): readonly string[] {
   const lateLoss = grade.late.reduce((sum, {points}) => sum + points, 0);
   const {unit, used, left} = freeTime(grade);
   if (grade.unwitnessed !== undefined) notes.push('no submission, and no 0 yet');
-  else if (grade.handedInNothing === true) notes.push('nothing was handed in');
+  else if (isKnownToHaveNothing(grade)) notes.push('nothing was handed in');
   for (const {lab, safetyBroken} of grade.labs) {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }

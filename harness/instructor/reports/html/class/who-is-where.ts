@@ -5,7 +5,7 @@
  */
 import {groupedBy} from '../../../../system/grouped-by';
 import {isWaitingSender} from '../../senders';
-import {countStudents} from '../../lab-states';
+import {countStudents, isKnownToHaveNothing} from '../../lab-states';
 import type {State} from './class-states';
 import {STATES, whereIn} from './class-states';
 import type {Entry} from '../class-view';
@@ -22,7 +22,7 @@ export function whoIsWhere(entries: readonly Entry[]): Content {
     const groups = new Map<number | undefined, Entry[]>();
     for (const entry of entries.filter(({grade}) => !isWaitingSender(grade))) {
       // Who handed in nothing at all is missing in every lab, and told once.
-      if (state === 'missing' && entry.grade.handedInNothing === true) continue;
+      if (state === 'missing' && isKnownToHaveNothing(entry.grade)) continue;
       const where = whereIn(entry, state);
       for (const lab of where === 'whole' ? [undefined] : where) {
         groups.set(lab, [...groups.get(lab) ?? [], entry]);
