@@ -22,7 +22,7 @@ import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import {isAnonymous} from '../reports/anonymous-view';
-import {isUnmatched} from '../reports/senders';
+import {isUnmatched, NO_TERM} from '../reports/senders';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
@@ -32,12 +32,10 @@ import type {MatterItem} from '../reports/matters';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {findMatchMatters, notesOnSuggestions} from './match-matters';
+import {findNamesakeSenders} from './namesake-matters';
 
 const RESTORED_IDS =
   'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
-
-const NO_TERM = 'They have no 0 for missing work, even if version 0.11.0 gave one, and their ' +
-  'maximum has only the labs that they have handed in';
 
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
@@ -82,8 +80,9 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       submission: gradesByPerson.get(person)?.submission,
     }));
   const hidden = findHiddenStudents(grades);
+  const namesakes = findNamesakeSenders(grades.people);
   const unlisted = listItems(person => grades.people.isUnlisted(person) && !hidden.has(person) &&
-    !isWithdrawnWhole(gradesByPerson.get(person)));
+    !namesakes.has(person) && !isWithdrawnWhole(gradesByPerson.get(person)));
   const anonymous = unlisted.filter(({people}) => {
     const grade = gradesByPerson.get(people[0]!);
     return grade !== undefined && isUnmatched(grade);
@@ -105,9 +104,9 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   };
   return [
     ...listed.size === 0 ? asHarmless([ofEmptyList]) : [],
-    ...waiting.map(matter => ({...matter, text: `${matter.text}. Add them there, name their ` +
-      `students with ${listOwnerOptions(grades.people)}, or run: course withdraw NAME LAB. ` +
-      NO_TERM})),
+    ...waiting.map(matter => ({...matter, text: `${matter.text}. Add them there, repeat ` +
+      `course grade with ${listOwnerOptions(grades.people)} to name their students, or run: ` +
+      `course withdraw NAME LAB. ${NO_TERM}`})),
     ...findWaitingForNames(anonymous, grades),
     ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
       'takes their points', listItems(person => hidden.has(person)),

@@ -198,7 +198,8 @@ function notesOnOwners(
   return [
     ...notesOnCopies(submissions), ...notes,
     ...naming('In the roster, but nothing was handed in', idle.map(({name}) => name)),
-    ...naming(NOT_IN_ROSTER, unknown),
+    // The class list says who the others are, and a course lists the senders whom it lacks.
+    ...naming(NOT_IN_ROSTER, course?.classList.length ? [] : unknown),
     ...notesOnSharedAddresses([...submissions, ...absent].flatMap(studentsOf)),
   ];
 }

@@ -13,6 +13,7 @@ import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
 import {rememberReleasedText} from '../handout/lost-text';
 import type {CourseText} from '../handout/lost-text';
 import {nextRelease} from '../handout/next-release';
+import {isSearched} from '../../scenario/labs';
 import {courseFrom} from '../points/course-labs';
 import type {Policy} from '../points/policy';
 import {tryLanguages} from '../grader/sandbox/language-trial';
@@ -127,20 +128,24 @@ function askedChoice(options: HandoutOptions, policy: Policy | undefined): Asked
   };
 }
 
-function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
+function printChoice(choice: Choice, asked: AskedChoice): void {
   const labs = choice.labs.map(({number}) => number).join(', ');
   print(`The students' copy of kit ${kitBuild()}, with ${
     choice.labs.length === 1 ? 'lab' : 'labs'} ${labs}`);
   for (const name of unlockedNames(choice)) print(`  unlocked: lab ${name}, finished`);
   if (choice.course !== undefined) {
     print(`  points and due dates: ${
-      courseFor === undefined ? 'as in the last release (no --policy)' : 'by the policy'}`);
+      asked.courseFor === undefined ? 'as in the last release (no --policy)' : 'by the policy'}`);
   }
   print(`  comments: ${choice.comments}`);
   if (choice.guidance === 'less') print('  guidance: less (no folded rules, no trial lines)');
   if (choice.hasAnswers === true) print('  answers: folded below the pages\' Questions');
   print(`  coding assistants: ${choice.assistant}`);
   if (huntedIn(choice).length > 0) print(`  hunts: ${nameLabs(huntedIn(choice))}`);
+  const meant = asked.labs === undefined ? choice.labs : listNamedLabs(asked);
+  if (asked.hunts && !meant.some(isSearched)) {
+    print(`  --hunts: there are no hunts for ${nameLabs(meant)}`);
+  }
   const recoverable = describeRecoverable(choice);
   if (recoverable !== undefined) print(`  ${recoverable}`);
 }

@@ -69,7 +69,7 @@ function findDisputedOwners(grades: ClassGrades): readonly Matter[] {
     'count for nobody yet', items,
   ['upload was confirmed for two students', 'uploads were confirmed for two students'],
   'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers), ' +
-    'or name the student with --roster');
+    'or repeat course grade with a roster (--roster) that names the student');
 }
 
 function listOwners({owners}: TeamPart): string {

@@ -5,11 +5,10 @@
  * Read next: course-matters.ts; upload-advice.ts, which makes the last line of them.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
-import {nameList} from '../people/name-list';
+import {hasMoodleDownload} from '../people/moodle-download';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
-import {findOpen} from '../points/confirmations';
+import {canConfirm, findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
@@ -25,6 +24,7 @@ import {findExtraMatters} from './extra-notes';
 import {findGuessMatters} from './guess-matters';
 import {findLowScores} from './low-scores';
 import {findMoodleMatters} from './moodle-matters';
+import {findNamesakes} from './namesake-matters';
 import {findPunctualScores} from './punctual-scores';
 import {findUndatedWork} from './time-matters';
 
@@ -84,21 +84,8 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
   return [...groupedBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
     const gist = summarizeItems(own,
       ['submission is late by the times of files', 'submissions are late by the times of files']);
-    const isOfMoodle = hasMoodleDownload(grades.people);
-    const text = `${notesOnLost(own.map(({lost}) => lost), {isOfMoodle}).join(' ')} in lab ${lab}`;
+    const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};
+    const text = `${notesOnLost(own.map(({lost}) => lost), setting).join(' ')} in lab ${lab}`;
     return offerConfirmation({text, remedy: IN_TEXT, ...gist}, identify(own), grades);
   });
-}
-
-/** Names alone never make two students one, so a person has to say it. */
-function findNamesakes({grades, people}: ClassGrades): readonly Matter[] {
-  const names = grades.filter(grade => grade.maybeAlso !== undefined)
-    .map(({submission}) => submission);
-  if (names.length === 0) return [];
-  const worksheet = hasMoodleDownload(people) ? `${GIVE_WORKSHEET}, or else ` : '';
-  const text = 'Several students may have these names, and their submissions are counted apart: ' +
-    `${nameList(names)}. Give ${worksheet}a roster (--roster) with a line for each: file,id,email`;
-  const gist = summarizeItems(names.map(submission => ({submission})),
-    ['name may be of several students', 'names may be of several students']);
-  return [{text, remedy: IN_TEXT, ...gist}];
 }

@@ -163,7 +163,7 @@ export class Register {
       }
     }
     for (const named of byName.values()) {
-      const people = [...new Set([...named].map(one => this.today(one)))];
+      const people = withoutStrayLines([...new Set([...named].map(one => this.today(one)))]);
       for (const group of groupsOf(people)) {
         const [first, ...others] = group as [Person, ...Person[]];
         const isOne = !mayBeNamesakes(group) && group.every(one =>
@@ -226,6 +226,13 @@ export function sharedAddressKeys(students: readonly Student[]): readonly string
 
 function isListed({student}: Person): boolean {
   return (student?.id ?? student?.email) !== undefined;
+}
+
+/** A line that was added and removed between two gradings makes no namesake of a student. */
+function withoutStrayLines(people: readonly Person[]): readonly Person[] {
+  const others = people.filter(({namedIn, handedIn}) =>
+    handedIn.size > 0 || namedIn.size === 0 || [...namedIn].some(({wasUnused}) => !wasUnused));
+  return others.some(isListed) ? others : people;
 }
 
 /**

@@ -62,6 +62,8 @@ export interface Sighting {
 export interface SightingList {
   readonly sightings: readonly Sighting[];
   readonly isClassList?: boolean;
+  /** True for a class list that came after a grading, and was replaced before the next one. */
+  readonly wasUnused?: boolean;
   /** Only the list of a single hand-in has this. */
   readonly isBeforeSchema9?: boolean;
 }
@@ -145,11 +147,13 @@ export class Sightings {
     this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
     this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
+    const unused = findUnusedClassLists(runs);
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.
       ...[...told, ...classLists].toReversed().map(line => ({
         sightings: line.members.map(member => this.ofMember(member, line)),
         isClassList: line.kind === 'run' && line.isClassList === true,
+        wasUnused: unused.has(line),
       })),
       ...this.parts.toReversed().map(({sighting, handIn}) => ({
         sightings: [sighting],
@@ -246,6 +250,13 @@ export function cutToLabs(handIn: HandIn, labs: readonly number[]): HandIn {
     ...handIn, assignment: labs, asked: handIn.asked.filter(lab => labs.includes(lab)),
     labs: handIn.labs.filter(({lab}) => labs.includes(lab)),
   };
+}
+
+function findUnusedClassLists(runs: readonly RunLine[]): ReadonlySet<RunLine | PeopleLine> {
+  const ordered = inTime(runs);
+  const firstGrading = ordered.findIndex(({isClassList}) => isClassList !== true);
+  return new Set(ordered.filter(({isClassList}, place) => firstGrading >= 0 &&
+    place > firstGrading && isClassList === true && ordered[place + 1]?.isClassList === true));
 }
 
 function listStemKeys({members, labs}: RunLine): readonly string[] {

@@ -112,7 +112,7 @@ export function notesOnTimes(
       'late policy too, it takes a second penalty off these points: use only one of the two',
     ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
       'amount, which an extension covers. SpeedGrader shows the time: put it into a roster ' +
-      `(file, ${column}) and run this again, which grades nobody again`, late),
+      `(file, ${column}) and grade again with --roster, which runs no test again`, late),
   ];
 }
 
@@ -134,7 +134,7 @@ export function notesOnCopies(submissions: readonly Submission[]): readonly stri
 /** A class that was unpacked after a lab was due looks late, and would lose its points. */
 export function notesOnLost(
   grades: readonly Pick<Grade, 'submission' | 'late'>[],
-  {isOfMoodle = hasMoodleName(grades.map(({submission}) => submission))} = {},
+  {isOfMoodle = hasMoodleName(grades.map(({submission}) => submission)), isInCourse = false} = {},
 ): readonly string[] {
   const lost = grades.flatMap(({submission, late}) => late
     .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
@@ -143,8 +143,8 @@ export function notesOnLost(
   const remedy = isOfMoodle
     ? `give ${GIVE_WORKSHEET}, or else the times in a roster, column ${columns}, and grade the ` +
       'download again: no test runs again'
-    : `if they were in time, say so in the roster, column ${columns}, and run this again: it ` +
-      'grades nobody again';
+    : `if they were in time, say so in a roster, column ${columns}, and ` +
+      `${isInCourse ? 'repeat course grade' : 'grade again'} with --roster: no test runs again`;
   return naming('Lost points for being late by the times of files alone, which unpacking or ' +
     `copying changes (${remedy})`, [...new Set(lost.map(({submission}) => submission))]);
 }

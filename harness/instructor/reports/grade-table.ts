@@ -96,6 +96,7 @@ function newsOf(grade: Grade): string | undefined {
   if (slips.length > 0) return `look at it: ${slips[0]}`;
   if (override !== undefined) return `by hand: ${override.why}`;
   if (handedInNothing === true) {
+    if (grade.maybeAlso !== undefined) return 'an upload of this name waits';
     if (isKnownToHaveNothing(grade)) return 'nothing was handed in';
     return grade.unwitnessed ? 'no submission, and no 0 yet' : 'nothing is graded yet';
   }

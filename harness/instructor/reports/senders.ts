@@ -34,3 +34,7 @@ export function sendersInWords(
   const waiting = counted(waitingCount, 'waiting sender');
   return waitingCount === count(grades) ? waiting : `${students} and ${waiting}`;
 }
+
+/** Every item about waiting senders says this. */
+export const NO_TERM = 'They have no 0 for missing work, even if version 0.11.0 gave one, and ' +
+  'their maximum has only the labs that they have handed in';

@@ -36,6 +36,10 @@ describe('the releases of a course', () => {
     expect(['copy', 'site'].filter(name => fs.existsSync(trial.at(name)))).to.deep.equal([]);
   });
 
+  it('say so if --hunts names only labs without hunts', () => {
+    expect(release('1', '--hunts').out).to.include('  --hunts: there are no hunts for lab 1\n');
+  });
+
   it('bring hunts only for --hunts, and never with the log\'s methods of lab 7b', () => {
     const packed = 'student-kit/harness/tutor/hunt/packed';
     const past = {due: '2020-11-10T12:00:00Z'};

@@ -57,6 +57,13 @@ function checkReports(read: (name: string) => string, listNames: () => readonly 
     expect(read('empty.json')).not.to.include('missingFiles');
   });
 
+  it('counts the tests that could not run in one way', () => {
+    const page = read('feedback/no-log.html');
+    const [, count] = /○ (\d+) could not run/.exec(page)!;
+    expect(/class="lead">([^<]*)/.exec(page)![1])
+      .to.match(RegExp(`^${count} of \\d+ tests could not`));
+  });
+
   it('has advice that suits an upload, and keeps the quoted line', () => {
     expect(read('feedback/empty.html')).to.include('The file in your upload has no code.');
     expect(read('gradescope/no-helper.json'))

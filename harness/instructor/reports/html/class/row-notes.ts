@@ -98,6 +98,7 @@ function notesOnTerm(grade: Grade): readonly string[] {
   const lateLoss = grade.late.reduce((sum, {points}) => sum + points, 0);
   const {unit, used, left} = freeTime(grade);
   if (grade.unwitnessed !== undefined) notes.push('no submission, and no 0 yet');
+  else if (grade.handedInNothing && grade.maybeAlso) notes.push('an upload of this name waits');
   else if (isKnownToHaveNothing(grade)) notes.push('nothing was handed in');
   for (const {lab, safetyBroken} of grade.labs) {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);

@@ -16,6 +16,7 @@ import {noticesOnBrokenLabs} from '../../broken-earlier';
 import {noticesOnUpload} from '../../missing-file-words';
 import {findAnswered, findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
+import {hasBrokenFile} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX, commentPoints, unwrittenInWords} from '../../remarks';
 import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';
@@ -80,13 +81,19 @@ export function brokenLabNotices(labs: readonly LabGrade[]): readonly Content[] 
 
 function summarise({scenarios}: LabGrade, mistakes: readonly OwnMistake[]): string {
   const tests = countOf(scenarios.length, 'test');
-  const failedCount = mistakes.reduce((sum, {failures}) => sum + failures.length, 0);
   const passedCount = scenarios.filter(({verdict}) => verdict === 'passed').length;
   if (scenarios.length === 0) return 'The tests of this lab are not shown.';
   if (passedCount === scenarios.length) return 'Every test passes.';
-  if (mistakes.length === 0) return `The code passes ${passedCount} of ${tests}.`;
-  const subject = mistakes.length === 1 ? 'One problem fails' : `${mistakes.length} problems fail`;
-  return `${subject} ${failedCount} of ${tests}.`;
+  // The list of all tests also keeps those that could not run apart from those that failed.
+  const notRunCount = scenarios.filter(hasBrokenFile).length;
+  const failed = mistakes.map(({failures}) => failures.filter(test => !hasBrokenFile(test)))
+    .filter(failures => failures.length > 0);
+  const subject = failed.length === 1 ? 'One problem fails' : `${failed.length} problems fail`;
+  const sentences = [
+    ...notRunCount === 0 ? [] : [`${notRunCount} of ${tests} could not run.`],
+    ...failed.length === 0 ? [] : [`${subject} ${failed.flat().length} of ${tests}.`],
+  ];
+  return sentences.join(' ') || `The code passes ${passedCount} of ${tests}.`;
 }
 
 function columnsInWords({columns = []}: Grade, {lab}: LabGrade): string {

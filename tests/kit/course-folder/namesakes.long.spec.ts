@@ -1,0 +1,99 @@
+/** An upload with only a name waits while two students may have sent it. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {notesOnLost} from '../../../harness/instructor/people/who-is-who';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+
+const KIM = 's1,Kim Lee,kim@school.example';
+const ADA = 's2,Ada Roe,ada@school.example';
+const NAMESAKE = 's3,Kim Lee,lee@school.example';
+const UPLOAD = 'Kim Lee_501_assignsubmission_file';
+const LEFT = 'A student of the same name was taken off students.csv';
+
+describe('namesakes in a course', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    tickOnEachLook();
+    trial = new TrialCourse({late: {}, gradebook: undefined, labs: {}});
+    trial.handIn('lab1/Ada Roe_502_assignsubmission_file', 6);
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  const listClass = (...lines: readonly string[]): string =>
+    trial.write('course/students.csv', ['id,name,email', ...lines].join('\n'));
+  const status = (): string => statusLines(trial.open()).join('\n').replace(/\s+/g, ' ');
+  const totalOf = (id: string): number => pointsByStudent(currentGrades(trial.open()))
+    .find(({who}) => who.student?.id === id)?.total ?? 0;
+
+  async function reportWith(...lines: readonly string[]): Promise<void> {
+    listClass(...lines);
+    await printedBy(() => reportCourse(trial.open()));
+  }
+
+  async function gradeWith(lines: readonly string[], ...uploads: readonly string[]): Promise<void> {
+    listClass(...lines);
+    for (const upload of uploads) trial.handIn(`lab1/${upload}`, 8);
+    await trial.grade(1, 'lab1');
+  }
+
+  it('leave no trace if one was added and removed between two gradings', async () => {
+    await gradeWith([KIM, ADA], UPLOAD);
+    const before = status();
+    await reportWith(KIM, ADA, NAMESAKE);
+    expect(totalOf('s1')).to.equal(0);
+    await reportWith(KIM, ADA);
+    expect(status()).to.equal(before);
+    trial.handIn('lab2/Kim Lee_601_assignsubmission_file', 5);
+    await trial.grade(2, 'lab2');
+    expect(totalOf('s1')).to.equal(13);
+  });
+
+  for (const when of ['before', 'after']) {
+    it(`wait for a confirmation if one has left ${when} the grading`, async () => {
+      await reportWith(KIM, ADA, NAMESAKE);
+      await gradeWith(when === 'before' ? [KIM, ADA] : [KIM, ADA, NAMESAKE], UPLOAD);
+      await reportWith(KIM, ADA);
+      expect(totalOf('s1')).to.equal(0);
+      expect(await printedBy(() => reportCourse(trial.open())))
+        .to.match(/s1 .*an upload of this name waits/);
+      expect(status()).to.include(LEFT).and.not.match(/Several students|Add them there/);
+      const [, code] = /same name was taken.*?course confirm (\w{6})/.exec(status())!;
+      await printedBy(() => confirmItems(trial.open(), [code!]));
+      expect(totalOf('s1')).to.equal(8);
+      expect(status()).not.to.include('Kim Lee');
+    });
+  }
+
+  it('cannot be confirmed if both have handed in', async () => {
+    await gradeWith([KIM, ADA, NAMESAKE], UPLOAD, 'Kim Lee_503_assignsubmission_file');
+    await reportWith(KIM, ADA);
+    expect(status()).to.include('Several students').and.not.include(LEFT);
+  });
+
+  for (const upload of [UPLOAD, 'Kim Lee']) {
+    it(`are told apart by a roster that has only the line for ${upload}`, async () => {
+      await gradeWith([KIM, ADA, NAMESAKE], upload);
+      expect(status()).to.match(/Several students.*Repeat course grade, and give/)
+        .and.not.include('Add them there');
+      await trial.grade(1, 'lab1', {roster: trial.write('roster.csv', `file,id\n${upload},s3\n`)});
+      expect(['s1', 's2', 's3'].map(totalOf)).to.deep.equal([0, 6, 8]);
+      expect(status()).not.to.match(/Several students|not in the roster/);
+    });
+  }
+});
+
+describe('the advice on lateness by the times of files', () => {
+  it('names the command that takes a roster', () => {
+    const late = [{lab: 1, points: 2, isByFileTimes: true}] as never;
+    expect(notesOnLost([{submission: 's1', late}], {isInCourse: true}).join())
+      .to.include('repeat course grade with --roster');
+  });
+});
