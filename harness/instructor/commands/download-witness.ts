@@ -5,7 +5,6 @@
  * worksheet from Moodle gets no such witness, because Moodle leaves students out of its downloads.
  * Read next: points/witnesses.ts; points/class-download.ts.
  */
-import {definedFields} from '../../host/json';
 import type {ClassOptions} from '../grader/grade-class';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {Absence, ActLine} from '../journal/acts';
@@ -36,12 +35,7 @@ export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
   const labs = run.act.labs
     .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0);
   const absences = labs.flatMap(lab => findAbsence(lab, download, grades) ?? []);
-  const timedAbsences = labs.flatMap(lab => {
-    const who = findListed(listTimedLines(setup, lab), lab, download, grades).flat()
-      .filter(person => grades.people.listed.has(person))
-      .map(person => referToPerson(person, grades.people, lab));
-    return who.length === 0 ? [] : {lab, who};
-  });
+  const timedAbsences = labs.flatMap(lab => findTimedAbsence(lab, setup, members, grades) ?? []);
   const act: ActLine = {
     ...run.act, ...absences.length > 0 && {absences},
     ...timedAbsences.length > 0 && {timedAbsences},
@@ -49,19 +43,37 @@ export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
   return {...run, act, bringsWitness: bringsWitness(act, grades)};
 }
 
-/** Lists the roster's lines that have a time in this lab, but no files. */
-function listTimedLines({unusedLines = []}: Setup, lab: number): readonly Member[] {
-  return unusedLines
+/** A roster's line with a time but no files is matched to students as if its files had come. */
+function findTimedAbsence(
+  lab: number, setup: Setup, members: readonly Member[], grades: ClassGrades,
+): Absence | undefined {
+  const isOfCanvas = setup.submissions.some(one => one.platformName?.platform === 'canvas');
+  const lost = (setup.unusedLines ?? [])
     .filter(line => (line.submittedAtByLab?.[lab] ?? line.submittedAt) !== undefined)
-    .map(({name, student, students}) =>
-      ({name: stemOf(name), handedInNothing: true, ...definedFields({student, students})}));
+    .map(line => ({
+      ...isOfCanvas && readCanvasName(line.name), ...line, name: stemOf(line.name), path: line.name,
+    }));
+  if (lost.length === 0) return undefined;
+  const submissions = [...setup.submissions, ...lost];
+  const coming = foreseeRun({...setup, submissions, run: {...setup.run, missing: []}}, members);
+  const {people} = grades;
+  const who = listOwners(lab, coming, grades).slice(setup.submissions.length).flat()
+    .filter(person => people.listed.has(person)).map(person => referToPerson(person, people, lab));
+  return who.length === 0 ? undefined : {lab, who};
 }
 
-/** Lists the owners of each line, as the students of these grades. */
-function findListed(
-  senders: readonly Member[], lab: number, download: Download, {people}: ClassGrades,
+function readCanvasName(submission: string): Pick<Member, 'platformName' | 'student'> {
+  const [, name, number] = /^(.+)_(\d+)$/.exec(submission) ?? [];
+  if (name === undefined || number === undefined) return {};
+  return {platformName: {platform: 'canvas', name, number}, student: {canvasId: number}};
+}
+
+/** Lists the owners of each submission, as the students of these grades. */
+function listOwners(
+  lab: number, download: ComingRun, {people}: ClassGrades,
 ): readonly (readonly Person[])[] {
   const {line, classList} = download;
+  const senders = line.members.filter(({handedInNothing}) => handedInNothing !== true);
   // A lone submission is spared the search through the whole class.
   if (people.listed.size === 0 || senders.length < 2) {
     return senders.map(member => people.ownersBehind(member, line, [lab]));
@@ -80,8 +92,7 @@ function findAbsence(lab: number, download: Download, grades: ClassGrades): Abse
   const {people} = grades;
   const present = new Set<Person>();
   let senderCount = 0;
-  const senders = download.line.members.filter(({handedInNothing}) => handedInNothing !== true);
-  for (const owners of findListed(senders, lab, download, grades)) {
+  for (const owners of listOwners(lab, download, grades)) {
     if (owners.some(owner => !present.has(owner))) senderCount++;
     for (const owner of owners) present.add(owner);
   }

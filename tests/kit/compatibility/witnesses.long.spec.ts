@@ -21,4 +21,15 @@ describe('the journal of a course with missing work', () => {
       trial.remove();
     }
   });
+
+  it('gives no 0 to a student for whom a roster had a time', async () => {
+    const trial = new TrialCourse();
+    try {
+      await unpack(fixture('witnesses-2', 'course.tar.br'), trial.folder);
+      expect(currentGrades(trial.open()).grades.map(({missed, unwitnessed}) =>
+        [missed, unwitnessed]).slice(2)).to.deep.equal([[undefined, [1]], [[1], undefined]]);
+    } finally {
+      trial.remove();
+    }
+  });
 });

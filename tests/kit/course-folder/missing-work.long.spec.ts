@@ -146,6 +146,18 @@ describe('missing work', () => {
         await trial.grade(1, 'named');
         expect(listZeros()).to.deep.equal(['u4']);
       });
+
+      it(`gives no 0 if a roster has a time under her name on ${platform}`, async () => {
+        const lines = NAMES.map((name, n) => `u${n},${name}`);
+        trial.write('course/students.csv', ['id,name', ...lines].join('\n'));
+        for (const n of upTo(3)) trial.write(`named/${nameFile(NAMES[n]!, n)}`, `// 8 of ${n}`);
+        const times = upTo(4).map(n =>
+          `${nameFile(NAMES[n]!, n).replace(/(?:\/|_9\d_)log\.ts$/, '')},${dueOn(-1)}`);
+        const roster = trial.write('roster.csv', ['file,submitted_at', ...times].join('\n'));
+        await trial.grade(1, 'named', {roster});
+        expect(listZeros()).to.not.include('u3');
+        expect(findItems()[0]!.text).to.match(/submission time[^:]*: [^.]*\(u3\)/);
+      });
     }
 
     it('leaves out those whom the download\'s own roster excuses', async () => {
