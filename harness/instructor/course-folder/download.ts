@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
-import {isLitter, readWithoutLitter} from '../grader/intake/class-folder';
+import {isLitter, readWithoutLitter, submissionsIn} from '../grader/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
 import {isArchive, stemOf} from '../grader/intake/open-file-tree';
 import type {Submission} from '../grader/intake/submission';
@@ -70,21 +70,37 @@ export async function openDownload(
   const findStudents: FindStudents = name => findInClassLists(lists, name)?.students ?? [];
   const alone = readAlone(place, fileNames);
   const content = isFolder(place) ? listFolder(place) : isZip ? await listZip(named) : () => [];
-  if (isOneSubmission(alone, content, findStudents)) {
-    if (!NOBODYS_NAME.test(alone.name)) return {folder: path.dirname(place), alone, notes: []};
-    throw new WrongUse(`the name "${path.basename(place)}" does not say whose submission it is: ` +
-      `rename it to the student's id or e-mail, such as s17${path.extname(place)}`);
-  }
+  if (isOneSubmission(alone, content, findStudents)) return asOneSubmission(alone, place);
   if (!isFolder(place) && !isZip) {
     throw new WrongUse(`"${named}" is neither a zip nor a folder, and is named after no student` +
       (isArchive(place) ? ': unpack it first' : ''));
   }
   const skipped = isZip ? await unzipClass(named, scratch, clock) : [];
+  const folder = classIn(isZip ? scratch : place, fileNames, findStudents);
+  if (isZip && holdsNamelessFolder(folder, fileNames, findStudents)) {
+    return asOneSubmission(alone, place);
+  }
   return {
-    folder: classIn(isZip ? scratch : place, fileNames, findStudents),
+    folder,
     notes: skipped.length === 0 ? []
       : [`Not unpacked, because they are links or have unusable names: ${nameList(skipped)}`],
   };
+}
+
+/** @throws WrongUse */
+function asOneSubmission(alone: Submission, place: string): Download {
+  if (!NOBODYS_NAME.test(alone.name)) return {folder: path.dirname(place), alone, notes: []};
+  throw new WrongUse(`the name "${path.basename(place)}" does not say whose submission it is: ` +
+    `rename it to the student's id or e-mail, such as s17${path.extname(place)}`);
+}
+
+/** A zip's only folder names a sender only if the class list or a platform knows that name. */
+function holdsNamelessFolder(
+  folder: string, fileNames: string | undefined, findStudents: FindStudents,
+): boolean {
+  const [only, ...others] = submissionsIn(folder, fileNames);
+  if (only === undefined || others.length > 0 || !isFolder(only.path)) return false;
+  return (only.platformName ?? only.uploads) === undefined && findStudents(only.name).length === 0;
 }
 
 /** It is named as it would be in a download of the whole class. */
