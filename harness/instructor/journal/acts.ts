@@ -216,9 +216,12 @@ export type ActLine = ActDetails & Pick<ActStamps, 'merge' | 'origin'> & {
 export type NumberedAct = ActLine & {readonly number: number};
 
 const ID_BYTES = 6;
-/** An older kit would not obey these acts, so it must refuse their journal. */
+/**
+ * An older kit would not obey these acts, so it must refuse their journal. An edit's schema tells
+ * upgrade.ts that it cannot be from `course confirm`.
+ */
 const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> = {
-  withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 9, worksheet: 10, grade: 12,
+  withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 12, worksheet: 10, grade: 12,
   confirm: 12,
 };
 

@@ -10,13 +10,15 @@ import crypto from 'node:crypto';
 import type {ClassGrades} from '../points/class-grades';
 import {listConfirmedCodes, makeCode} from '../points/confirmations';
 import {describeFormerDoubt, listOwnerItems, listUnsureMatches} from '../points/unsure-matches';
-import {newAct} from './acts';
+import {isFromAdjust, newAct} from './acts';
 import type {ActLine} from './acts';
+
+const CONFIRM_SCHEMA = 12;
 
 /** Before schema 12, confirming a match wrote its code into a comment, and stored no owner. */
 export function listUpgrades({acts, people}: ClassGrades): readonly ActLine[] {
   const actByCode = new Map(acts.flatMap(act =>
-    listTexts(act).flatMap(listConfirmedCodes).map(code => [code, act] as const)));
+    listCodesOfOldConfirm(act).map(code => [code, act] as const)));
   if (actByCode.size === 0) return [];
   return listUnsureMatches(people).flatMap(matches => {
     const code = makeCode(describeFormerDoubt(matches, people), people);
@@ -31,7 +33,9 @@ export function listUpgrades({acts, people}: ClassGrades): readonly ActLine[] {
   });
 }
 
-function listTexts(act: ActLine): readonly string[] {
-  if (act.type === 'adjust') return act.entries.map(({reason}) => reason);
-  return act.type === 'edit' ? act.changes.map(({text = ''}) => text) : [];
+/** That command wrote comments without points, and used neither a sheet nor a page. */
+function listCodesOfOldConfirm(act: ActLine): readonly string[] {
+  if (act.type !== 'edit' || act.schema >= CONFIRM_SCHEMA || !isFromAdjust(act)) return [];
+  if (act.changes.some(({kind, points}) => kind !== 'comment' || points !== undefined)) return [];
+  return act.changes.flatMap(({text = ''}) => listConfirmedCodes(text));
 }

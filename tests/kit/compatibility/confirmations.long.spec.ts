@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
@@ -96,6 +97,23 @@ describe('a stored confirmation', () => {
       await report();
       expect(totalOf('s1')).to.equal(POINTS);
     });
+
+    const TYPED = [['0', 'today\'s kit'], ['+1', 'today\'s kit'], ['+1', 'an older kit']] as const;
+    for (const [points, kit] of TYPED) {
+      it(`is not made of the reason for ${points} points, typed with ${kit}`, async () => {
+        const lines = trial.read(JOURNAL).trimEnd().split('\n');
+        const [reason] = /checked \w{6}/.exec(lines.pop()!)!;
+        writeJournal(`${lines.join('\n')}\n`);
+        const request = {student: 's1', part: '1', points, reason};
+        await printedBy(() => adjustPoints(trial.open(), request));
+        if (kit === 'an older kit') {
+          writeJournal(trial.read(JOURNAL).replace(/(?<="kind":"act","schema":)12/, '9'));
+        }
+        await report();
+        expect(countConfirmations()).to.equal(0);
+        expect(status()).not.to.include(MATCHED);
+      });
+    }
 
     it('is undone together with its owner', async () => {
       await report();
