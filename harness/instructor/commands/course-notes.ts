@@ -4,7 +4,6 @@
  * Read next: course-matters.ts; people/people.ts.
  */
 import {settledPoints, studentsOf} from '../points/grade';
-import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming, canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
@@ -22,7 +21,7 @@ import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import {isAnonymous} from '../reports/anonymous-view';
-import {isUnmatched, NO_TERM} from '../reports/senders';
+import {isUnmatched, isWithdrawnWhole, NO_TERM} from '../reports/senders';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
@@ -116,11 +115,6 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       `${adviseConfirming('if they have left,', grades)})`, leavers,
     ['student was taken off students.csv', 'students were taken off students.csv'], IN_TEXT),
   ];
-}
-
-function isWithdrawnWhole(grade: Grade | undefined): boolean {
-  return grade?.withdrawn !== undefined && grade.notGraded === undefined &&
-    settledPoints(grade) === undefined;
 }
 
 /** A roster would end the anonymity, so the remedy is not that of a waiting sender. */

@@ -10,6 +10,7 @@ import {listWorksheets} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
 import {lateRuleFrom} from '../points/late-rule';
 import {coveredTime} from '../points/lateness';
+import {lacksColumn} from '../reports/formats/moodle-import';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
@@ -106,6 +107,7 @@ function nameOmitted({canvasLabs}: UploadNote): string {
 }
 
 function nameLeftOut(grades: ClassGrades): string {
-  const labs = grades.labs.map(({lab}) => lab).filter(lab => usesWorksheet(grades, lab));
+  const labs = grades.labs.map(({lab}) => lab)
+    .filter(lab => usesWorksheet(grades, lab) && !lacksColumn(grades.grades, lab));
   return labs.length === 0 ? '' : ` (ignore ${nameLabs(labs)} in the import)`;
 }

@@ -122,7 +122,9 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
   const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
-  const open = findOpen({kind: 'unmarked', lab, facts: work}, grades);
+  const former = [['unmarked', [], lab, work], ['unmarked', lab, ...work]];
+  const facts = listChecksums(grades, students, lab);
+  const open = findOpen({kind: 'unmarked', lab, facts, former}, grades);
   if (open === undefined) return [];
   const verb = unmarked.length === 1 ? 'is' : 'are';
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
@@ -130,6 +132,17 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
     nameBySection(unmarked)}`;
   const submissions = listSubmissions(unmarked);
   return [{text, remedy: IN_TEXT, headline, ...open, labs: [lab], submissions}];
+}
+
+/** Each upload counts once and has no name, so the reveal of names or teams changes nothing. */
+function listChecksums(
+  {rowOf}: ClassGrades, students: readonly SheetStudent[], lab: number,
+): readonly string[] {
+  const byUpload = new Map(students.filter(({grade}) => !isWaitingSender(grade)).map(({grade}) => {
+    const upload = rowOf(grade)?.handIns.findLast(({assignment}) => assignment.includes(lab));
+    return [upload?.submission ?? grade.submission, countingChecksum(grade, lab)];
+  }));
+  return [...byUpload.values()].sort();
 }
 
 /** A column has been begun once anybody has a mark in it. */

@@ -12,6 +12,7 @@ import type {Entry} from '../points/entries';
 import {roundPoints, sumOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {describeReplacedSubmission} from '../points/marked-submission';
+import {isWithdrawnWhole} from '../reports/senders';
 import {countLackingPoints, recoverBasis} from './mark-basis';
 import {listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
@@ -75,6 +76,7 @@ export function isOnOtherWork(
 function isInForce({run: {policy}}: ClassGrades, {grade}: SheetStudent, entry: Entry): boolean {
   const {lab, column: name, text, points, isRemoved} = entry;
   if (isRemoved || grade.excused?.includes(lab) || policy.labs[lab]?.points === 0) return false;
+  if (isWithdrawnWhole(grade)) return false;
   if (points === undefined && withoutConfirmations(text) === '') return false;
   if (name === undefined) return true;
   const column = policy.columns?.[name];

@@ -29,15 +29,17 @@ const MINUTE_MS = 60_000;
  * Lists the graded labs of a course. Labs that only kits before schema 5 have graded keep their old
  * rules. An anonymous lab is left out, because a submission with a hidden name may be anybody's.
  */
-export function findStrictLabs(
-  {runs, acts}: HandIns, {owners, listed, anonymity}: People,
-): readonly number[] {
+export function findStrictLabs({runs, acts}: HandIns, people: People): readonly number[] {
   if (!runs.some(({isClassList}) => isClassList)) return [];
-  const hidden = [...owners]
-    .filter(([handIn, people]) => anonymity.hides(handIn) && !listed.has(people[0]!))
-    .flatMap(([{assignment}]) => assignment);
+  const hidden = findAnonymousLabs(people);
   return acts.flatMap(act => (act.type === 'grade' && act.schema >= 5 ? act.labs : []))
     .filter(lab => !hidden.includes(lab));
+}
+
+export function findAnonymousLabs({owners, listed, anonymity}: People): readonly number[] {
+  return [...new Set([...owners]
+    .filter(([handIn, people]) => anonymity.hides(handIn) && !listed.has(people[0]!))
+    .flatMap(([{assignment}]) => assignment))];
 }
 
 export function findWaiting(

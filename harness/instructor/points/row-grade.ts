@@ -57,6 +57,8 @@ export interface Class {
   readonly acceptsFileTimes: FileTimesTest;
   /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
+  /** Nobody is known to lack these, because an anonymous submission may be hers. */
+  readonly anonymousLabs: readonly number[];
   readonly witnesses: Witnesses;
   readonly people: People;
 }
@@ -270,7 +272,8 @@ function settledFor(
   const expected = ofClass.filter(({lab}) => !hasNoTerm || isHandedIn(row, lab, of));
   const missing = expected.filter(({lab}) =>
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
-  const notGraded = missing.map(({lab}) => lab);
+  const notGraded = missing.map(({lab}) => lab)
+    .filter(lab => !of.anonymousLabs.includes(lab) || isHandedIn(row, lab, of));
   const overdue = missing.filter(({lab}) => findDeadlineMs(row, lab, of) < of.nowMs);
   const {missed, unwitnessed} = findMissed(row, overdue, of);
   const refusals = findRefusals(row.handIns, ofClass.map(({lab}) => lab))

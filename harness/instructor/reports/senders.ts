@@ -19,6 +19,12 @@ export function isWaitingSender(grade: Sender): boolean {
   return grade.isUnlisted === true && !isUnmatched(grade);
 }
 
+/** An unlisted sender has nothing left that waits. Her marks went with the withdrawn work. */
+export function isWithdrawnWhole(grade: Grade | undefined): boolean {
+  return grade?.isUnlisted === true && grade.withdrawn !== undefined &&
+    grade.notGraded === undefined && grade.labs.length === 0;
+}
+
 /** Each member of a group counts. */
 export function countMembers(grades: readonly Grade[]): number {
   return grades.reduce((sum, grade) => sum + Math.max(1, studentsOf(grade).length), 0);

@@ -114,6 +114,37 @@ describe('a sender', () => {
         .to.match(ADVICE);
     });
 
+    it('stops waiting after a withdrawal, even if she has an adjustment', async () => {
+      begin(MOODLE);
+      trial.handIn('lab1/notes', 4);
+      await gradeClass(1);
+      await adjust('notes', '+2');
+      expect(await printedBy(() => withdrawHandIn(trial.open(), {student: 'notes', lab: '1'})))
+        .to.match(ADVICE);
+      expect(status()).not.to.include('notes');
+    });
+
+    function gradeZip(name: string, folder: string): Promise<string> {
+      trial.write(name, zipSync({[`${folder}/skeleton/log.ts`]: strToU8('// 5')}));
+      return trial.grade(1, name);
+    }
+
+    for (const folder of ['mine', 'mine/raft']) {
+      it(`is named after her lone zip, and not after ${folder}/ in it`, async () => {
+        begin({...MOODLE, late: {}});
+        for (const name of ['s200.zip', 's101 (1).zip']) await gradeZip(name, folder);
+        expect(currentGrades(trial.open()).grades.filter(({labs}) => labs.length > 0)
+          .map(({submission, isUnlisted}) => [submission, isUnlisted]))
+          .to.deep.equal([['s101 (1)', true], ['s200', true]]);
+      });
+    }
+
+    it('is not made of a zip whose only folder has a student\'s name', async () => {
+      begin({...MOODLE, late: {}});
+      await gradeZip('late.zip', 's101');
+      expect(totalOf('s101')).to.equal(5);
+    });
+
     it('gets no row in moodle.csv by a roster, even as a student\'s partner', async () => {
       begin(MOODLE);
       trial.handIn('lab1/otters', 8);
@@ -164,6 +195,34 @@ describe('a sender', () => {
       for (const name of NAMES) expect(readPage('report/lab-2')).not.to.include(name);
       expect(trial.read('results/moodle-worksheet.csv')).to.match(/601,2\b.*605,6\b/s);
       expect(trial.read('results/moodle.csv')).to.include('s104').and.not.include('Lab 2');
+    });
+
+    it('leaves her lab out of a named student\'s feedback, and of the advice', async () => {
+      begin(MOODLE);
+      for (const n of CLASS) trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2);
+      await trial.grade(2, 'hidden', {moodle: writeWorksheet()});
+      const printed = await gradeClass(1);
+      expect([readPage('feedback/s100'), printed].map(text => /Never graded|ignore lab/.test(text)))
+        .to.deep.equal([false, false]);
+      expect(printed).to.include('Upload ').and.include('moodle.csv');
+    });
+
+    it('keeps the confirmation of unmarked students until their work changes', async () => {
+      begin(MOODLE);
+      for (const n of CLASS) {
+        trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2);
+        trial.handIn(`named/${onMoodle(`${NAMES[n]}_${601 + n}`)}`, n + 2);
+      }
+      await trial.grade(1, 'hidden', {moodle: writeWorksheet()});
+      expectSaved(new TrialPage(trial)
+        .add(onMoodle('Participant_601'), COMMENT, {value: 'Untidy', points: '-1'}));
+      const [, code] = /not marked.*?confirm\s+(\w{6})/s.exec(status())!;
+      await printedBy(() => confirmItems(trial.open(), [code!]));
+      await trial.grade(1, 'named', {moodle: writeWorksheet({hasNames: true})});
+      expect(status()).not.to.include('not marked');
+      trial.handIn('s101', 9, {day: 1});
+      await trial.grade(1, 's101', {at: '2020-11-10 11:59'});
+      expect(status()).to.include('4 students are not marked');
     });
 
     it('shows at the reveal only the points that differ from those without a name', async () => {

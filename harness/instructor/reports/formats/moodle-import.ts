@@ -85,10 +85,13 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
     {...gist, kind: 'left out of moodle.csv', remedy});
   }
   rememberRows({imported, rows: sure!}, grades, context);
-  const outsiders = new ClassRows(all.filter(({isUnlisted}) => isUnlisted));
   const parts =
-    listParts(graded, context).filter(({lab}) => lab === undefined || !outsiders.hidesNames(lab));
+    listParts(graded, context).filter(({lab}) => lab === undefined || !lacksColumn(all, lab));
   return importTable({rows: sure!, parts}, graded, context);
+}
+
+export function lacksColumn(all: readonly Grade[], lab: number): boolean {
+  return new ClassRows(all.filter(({isUnlisted}) => isUnlisted)).hidesNames(lab);
 }
 
 /** Moodle finds a row's student by her e-mail or by her id. */
