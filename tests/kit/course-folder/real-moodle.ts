@@ -1,0 +1,81 @@
+/**
+ * A trial course with the class and the labs of the real Moodle's downloads.
+ *
+ * The fake worker gives each upload the share that the real grader gave it.
+ * Read next: moodle-4.5.6/README.md; real-moodle.long.spec.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import type {SubmissionFound} from '../../../harness/instructor/grader/found';
+import type {Taken} from '../../../harness/instructor/grader/intake/submission';
+import {checksumOf} from '../../../harness/submission/checksum';
+import {foundLab} from '../grade/run/made-grades';
+import {readLines} from './platform-models';
+import {gradeWithFake, printedBy, TrialCourse} from './trial-course';
+
+const REAL_FOLDER = path.join(__dirname, 'moodle-4.5.6');
+
+export function realFile(name: string): string {
+  return path.join(REAL_FOLDER, name);
+}
+
+export function readReal(name: string): string {
+  return fs.readFileSync(realFile(name), 'utf8');
+}
+
+/** Gives a column of a worksheet by login, or by identifier if the names are hidden. */
+export function readColumn(text: string, title: string): Readonly<Record<string, string>> {
+  return Object.fromEntries(readLines(text).map(line =>
+    [line['Email address']?.split('@')[0] ?? line['Identifier'], line[title]]));
+}
+
+export class MoodleCourse extends TrialCourse {
+  constructor(settings: object = {}) {
+    super({
+      platform: 'moodle', gradebook: undefined,
+      labs: {1: {points: 8, due: '2026-10-16 23:59'}, 2: {points: 7, due: '2026-10-30 23:59'}},
+      ...settings,
+    });
+    this.reports = ['csv'];
+    this.checksDownloads = true;
+    this.listClass('participants.csv');
+  }
+
+  listClass(name: string): void {
+    fs.copyFileSync(realFile(name), path.join(this.folder, 'students.csv'));
+  }
+
+  /** Unlike `grade`, this leaves the checks of a download on. */
+  gradeReal(lab: number, zip: string, worksheet?: string): Promise<string> {
+    const request = {
+      labs: String(lab), download: realFile(zip),
+      ...worksheet !== undefined && {moodle: realFile(worksheet)},
+    };
+    const judge = (taken: Taken): Partial<SubmissionFound> =>
+      ({labs: [foundLab(lab, countTenths(taken, lab), {checksum: checksumOf(taken.digest)})]});
+    return printedBy(() =>
+      gradeCourse(this.open(), request, setup => gradeWithFake(setup, {}, judge)));
+  }
+
+  reportReal(lab: number, worksheet: string): Promise<string> {
+    const request = {labs: String(lab), moodle: realFile(worksheet)};
+    return printedBy(() => reportCourse(this.open(), request));
+  }
+
+  readUpload(): Readonly<Record<string, string>> {
+    return readColumn(this.read('results/moodle-worksheet.csv'), 'Grade');
+  }
+
+  readStatus(): string {
+    return statusLines(this.open()).join(' ').replace(/\s+/g, ' ');
+  }
+}
+
+/** An upload lost points if it lacks a file of its lab, or has the skeleton's unwritten tests. */
+function countTenths({texts}: Taken, lab: number): number {
+  if (lab === 2) return texts.has('framing.ts') ? 10 : 6.99;
+  return (texts.get('tests/log.test.ts')?.length ?? 0) > 4_000 ? 10 : 7;
+}
