@@ -12,13 +12,15 @@ import type {MatterItem} from '../matters';
 import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
 import {surePoints} from './match-students';
 import type {CanvasColumn, ReportContext} from './report-maker';
-import {EXCUSED, hasOtherMark, numberInCell, staysDifferent, toItem} from './upload';
+import {EXCUSED, hasOtherMark, labsOfPart, numberInCell, staysDifferent, toItem} from './upload';
 import type {Cell, Upload} from './upload';
 
 export interface ExportedColumn {
   readonly column: CanvasColumn;
   /** The title in the export, which has the assignment's number. */
   readonly title: string;
+  /** Canvas exported the column while its assignment was anonymous, so every cell is N/A. */
+  readonly isHidden: boolean;
   readonly cells: readonly Cell[];
   /** The grades of the whole class. */
   readonly grades: readonly Grade[];
@@ -30,12 +32,16 @@ const NOT_ASSIGNED = {
   remedy: 'Assign it to them in Canvas, and export the gradebook again',
 } as const;
 
+const HIDDEN = {
+  kind: 'hidden in Canvas',
+  headline: '1 column was exported while Canvas hid the names',
+  remedy: 'Once anonymous grading is turned off in Canvas, export the gradebook again',
+} as const;
+
 export function fillColumn(upload: Upload, exported: ExportedColumn, context: ReportContext): void {
   const {column} = exported;
   const cells = exported.cells.filter(isAssigned);
-  const unassigned = exported.cells.filter(cell => !isAssigned(cell) && hasPoints(cell));
-  upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-    unassigned.map(cell => toItem(cell, cell.student.shown)), NOT_ASSIGNED);
+  raiseSkipped(upload, exported);
   if (!cells.some(isInUse)) {
     const differing = cells.filter(cell => staysDifferent(cell) && !hasExcuse(cell));
     if (isGradedHere(column, context)) upload.raiseDiffering(differing, advise(differing, column));
@@ -55,6 +61,18 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
   }
   warnOfCanvasRules({column, cells, lowered}, context);
   upload.raiseDiffering(differing, advise(differing, column));
+}
+
+/** A hidden column shows neither its marks nor who is assigned, so it cannot be filled safely. */
+function raiseSkipped(upload: Upload, {column, title, isHidden, cells}: ExportedColumn): void {
+  const skipped = cells.filter(cell => !isAssigned(cell) && hasPoints(cell));
+  if (!isHidden) {
+    upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+      skipped.map(cell => toItem(cell, cell.student.shown)), NOT_ASSIGNED);
+  } else if (skipped.length > 0) {
+    upload.warn(`has no points for "${title}", because the gradebook was exported while Canvas ` +
+      'hid the names', {...HIDDEN, facts: [title], ...labsOfPart(column)});
+  }
 }
 
 function isAssigned({mark}: Cell): boolean {

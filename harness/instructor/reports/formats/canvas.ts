@@ -39,6 +39,8 @@ const IDENTITY_TITLES =
 const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
 /** Canvas takes a column with these words for one of its own totals. */
 const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status)/;
+/** Canvas adds "(scores hidden from instructors)" to this note, in the user's language. */
+const HIDDEN_NOTE = /^Manual Posting\s*\S/i;
 
 const UNCOUNTED_COLUMN: MatterGist = {
   kind: 'column without points',
@@ -81,7 +83,8 @@ function filledIn(
     const title = table.header[position]!;
     const cells = students.map(student => upload.decide(
       {student, grade: matched.grades.get(student.row), column: position, part: column}));
-    fillColumn(upload, {column, title, cells, grades}, context);
+    const isHidden = table.rows.some((_, row) => HIDDEN_NOTE.test(table.cell(row, position)));
+    fillColumn(upload, {column, title, isHidden, cells, grades}, context);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
       tell(`canvas.csv: ${why}`, {...UNCOUNTED_COLUMN, facts: [title]});

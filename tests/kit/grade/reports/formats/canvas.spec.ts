@@ -186,6 +186,24 @@ describe('Canvas gradebooks', () => {
     expect(warned[0]).to.match(/Canvas would skip the points, .* not assigned to: O'Neil/);
   });
 
+  for (const [note, says] of [
+    ['Manual Posting (scores hidden from instructors)', 'exported while Canvas hid the names'],
+    ['Manual Posting (Punkte ausgeblendet)', 'exported while Canvas hid the names'],
+    ['Manual Posting', 'is not assigned to: Lovelace'],
+  ] as const) {
+    it(`explain a column of N/A under the note "${note}"`, () => {
+      const exported = [
+        'Student,ID,Section,Raft (901),Essay (902)', `,,,${note},Manual Posting (hidden)`,
+        'Points Possible,,,3.00,9', '"Lovelace, Ada",11,A,N/A,N/A', '',
+      ].join('\n');
+      const {text, warned} = fill([of('11')], exported);
+      expect(text).not.to.include('Lovelace');
+      expect(warned).to.have.length(1);
+      expect(warned[0]).to.include(says);
+      expect(fill([], exported).warned.join()).not.to.include(says);
+    });
+  }
+
   it('refuse one column for two labs', () => {
     const columns = [{title: 'Raft (901)', lab: 5}, {title: '901', lab: 6}];
     expect(() => checkCanvas({text: EXPORT, columns})).to.throw(/"901" is named twice/);
