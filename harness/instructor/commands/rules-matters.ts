@@ -1,16 +1,16 @@
 /**
  * Tells staff what today's rules have changed in results that older rules had settled.
  *
- * Promises: a course has one item until somebody confirms it. It names every student whose total
- * moved, or else every rule that changed. Results without a course print the same text.
+ * Promises: each change of rules is one item until somebody confirms it. It names every student
+ * whose total moved, or else every rule that changed. Results without a course print the same text.
  * Read next: course-folder/rules-change.ts; journal/former-rules.ts.
  */
 import {kitVersion, withoutBuild} from '../../parts/build';
 import {countOf} from '../../report/markup';
-import {recordedRulesChange} from '../course-folder/rules-change';
-import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
+import {findFormerRules, listRulesChanges} from '../course-folder/rules-change';
+import type {RecordedChange} from '../course-folder/rules-change';
+import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';
 import type {MovedTotal, RulesChange} from '../journal/former-rules';
-import {policyThatStands} from '../journal/telling-runs';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {studentLabel} from '../points/point-changes';
@@ -35,6 +35,7 @@ const RULES_BY_VERSION: ReadonlyMap<number, readonly string[]> = new Map([
     'work that earns no points neither adds nor removes a penalty for type errors',
     'excused days cover each submission of the students whom the policy names',
   ]],
+  [4, ['a student is in each tutor group of a cell such as "A and B" or "A, B, and C"']],
 ]);
 
 const RULES_FOR_OLD_GRADINGS = [
@@ -45,14 +46,17 @@ const RULES_FOR_OLD_GRADINGS = [
 const OPENING = 'This version of the kit grades by corrected rules';
 
 export function findRulesMatters(grades: ClassGrades): readonly Matter[] {
-  const change = recordedRulesChange(grades.journal?.runs ?? []);
-  const text = change && describeChange(change, grades);
-  if (change === undefined || text === undefined) return [];
+  return listRulesChanges(grades.journal?.runs ?? []).flatMap(one => toMatters(one, grades));
+}
+
+function toMatters({version, change}: RecordedChange, grades: ClassGrades): readonly Matter[] {
+  const text = describeChange(change, version, grades);
+  if (text === undefined) return [];
   const headline = change.moves === undefined ? '1 change of rules may have moved totals'
     : `${countOf(change.moves.length, 'total')} moved with the kit's rules`;
   const remedy = `${adviseChecking(change)}, and then run: ${HOW_TO_CONFIRM}`;
   // The code has no student in it, so that it is the same in all clones, and after `forget`.
-  const doubt = {kind: 'rules', facts: [RULES_VERSION]};
+  const doubt = {kind: 'rules', facts: [version]};
   return offerConfirmation({text, remedy, headline}, doubt, grades);
 }
 
@@ -62,29 +66,34 @@ export function findRulesMatters(grades: ClassGrades): readonly Matter[] {
  */
 export function notesOnRules(folder: string, grades: ClassGrades | undefined): readonly string[] {
   if (grades === undefined) return [];
-  const from = policyThatStands(grades.journal?.runs ?? [])?.formerRules;
+  const from = findFormerRules(grades);
   // A run of this kit that was stopped has also left reports that differ from the journal.
   const mayHaveMoved = hasGradingBeforeSchema8(grades.people.owners.keys()) &&
     withoutBuild(grades.run.kit) !== kitVersion();
   if (from === undefined && !mayHaveMoved) return [];
   const moves = findMovedTotals(folder, grades);
   if (from === undefined && moves === undefined) return [];
-  const change = {from: from ?? RULES_VERSION, ...moves && {moves}};
-  const text = describeChange(change, grades);
+  const version = todaysRulesVersion(grades.run.policy);
+  const change = {from: from ?? version, ...moves && {moves}};
+  const text = describeChange(change, version, grades);
   return text === undefined ? [] : [`${text}. ${adviseChecking(change)}.`];
 }
 
 /** Returns undefined if the reports show that no total has moved. */
-function describeChange({from, moves}: RulesChange, {people}: ClassGrades): string | undefined {
+function describeChange(
+  {from, moves}: RulesChange, to: number, {people}: ClassGrades,
+): string | undefined {
   if (moves?.length === 0) return undefined;
   if (moves !== undefined) {
     return `${OPENING}. These totals differ from those in the earlier reports: ` +
       moves.map(describeMove).join('; ');
   }
   const rules = [
-    ...[...RULES_BY_VERSION].flatMap(([version, texts]) => (version > from ? texts : [])),
+    ...[...RULES_BY_VERSION]
+      .flatMap(([version, texts]) => (version > from && version <= to ? texts : [])),
     ...hasGradingBeforeSchema8(people.owners.keys()) ? RULES_FOR_OLD_GRADINGS : [],
   ];
+  if (rules.length === 0) return undefined;
   return `${OPENING}, and found no earlier reports to show whose totals moved. These rules are ` +
     `new: ${rules.join('; ')}`;
 }

@@ -5,18 +5,17 @@
  * Read next: points/due-dates.ts.
  */
 import type {CourseFolder} from '../course-folder/course';
-import {listedSections} from '../people/listed-sections';
+import {isInSection, listTutorGroupsOf} from '../people/listed-sections';
 import {rosterColumn} from '../people/lists/titles';
+import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../people/section-cells';
 import type {ClassGrades} from '../points/class-grades';
-import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../points/due-dates';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
   if (Object.keys(policy.sections ?? {}).length === 0) return [];
   const members = people.rows.flatMap(({name, students}) =>
-    students.flatMap(listedSections)
-      .flatMap(cell => listGroupsIn(cell, policy))
+    students.flatMap(student => listTutorGroupsOf(student, policy))
       .map(section => ({section, submission: name})));
   const items = members.filter(({section}) => !isSectionOfPolicy(section, policy))
     .filter(member =>
@@ -31,13 +30,12 @@ export function findLoneSections({run: {policy}, people}: ClassGrades): readonly
 export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter[] {
   const {table} = course.classList();
   const {header} = table;
+  const {policy} = course;
   const [used = -1, ...ignored] =
     [...header.keys()].filter(column => rosterColumn(header[column]!)?.column === 'section');
-  const disagrees = (column: number): boolean => table.rows.some((_, row) => {
-    const section = table.cell(row, column);
-    return isSectionOfPolicy(section, course.policy) &&
-      !isSameSection(section, table.cell(row, used));
-  });
+  const disagrees = (column: number): boolean => table.rows.some((_, row) =>
+    listGroupsIn(table.cell(row, column), policy).some(group => isSectionOfPolicy(group, policy) &&
+      !isInSection({section: table.cell(row, used)}, group, policy)));
   const notes = ignored.filter(disagrees).map(column =>
     `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
     'also names groups of course.json. Rename the column that you do not mean');

@@ -13,7 +13,7 @@ import {namedStudents} from '../journal/acts';
 import {HandIns} from '../journal/hand-ins';
 import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
-import {listSectionNames} from '../people/listed-sections';
+import {isInSection} from '../people/listed-sections';
 import {SECTIONS} from '../people/lists/roster';
 import type {Table} from '../people/lists/table';
 import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
@@ -21,7 +21,6 @@ import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
-import {isSameSection} from '../points/due-dates';
 
 /** Gradescope has the first three. Any other role, such as "Auditor", is a student's. */
 const STAFF_ROLES = ['Instructor', 'TA', 'Reader', 'Teacher', 'Teaching Assistant'].map(titleKey);
@@ -39,7 +38,7 @@ export function readExportedSections(table: Table): readonly string[] {
   const cells = table.rows.map((_, row) => table.cell(row, column).normalize('NFC'));
   const wholeCells = new Set(cells.filter(cell => cell !== ''));
   return cells.map(cell => {
-    // A comma may be part of one name, as in "Tuesday, 10:00". splitSection reads "A,B".
+    // A comma may be part of one name, as in "Tuesday, 10:00". listGroupsIn reads "A,B".
     const parts = cell.split(/ *, +/);
     return parts.some(part => wholeCells.has(part)) ? parts.join(SECTIONS) : cell;
   });
@@ -68,7 +67,7 @@ export class RecordedClass {
     if (person === undefined || !this.hasGrade(member)) return false;
     const {sections = {}} = this.grades()!.run.policy;
     return Object.entries(sections).some(([name, {labs}]) =>
-      isInSection(person, name) && !isInSection(member, name) &&
+      this.isIn(person, name) && !this.isIn(member, name) &&
       !this.wasListedIn(name, person, Object.keys(labs).map(Number)));
   }
 
@@ -80,7 +79,11 @@ export class RecordedClass {
       .filter(({asked}) => asked.some(lab => labs.includes(lab)))
       .map(handIn => lists.findLast(({at = ''}) => at <= (handIn.at ?? '')));
     return [...listsThen, lists.at(-1)].every(list => list?.members.some(listed =>
-      isInSection(listed, section) && people.behind(listed, list).includes(person)));
+      this.isIn(listed, section) && people.behind(listed, list).includes(person)));
+  }
+
+  private isIn({student}: Member | Person, section: string): boolean {
+    return isInSection(student, section, this.grades()!.run.policy);
   }
 
   private rowOf(person: Person): Row | undefined {
@@ -98,10 +101,6 @@ export class RecordedClass {
     ];
     return named.find(person => people.listed.size === 0 || people.listed.has(person));
   }
-}
-
-function isInSection({student}: Member | Person, name: string): boolean {
-  return listSectionNames(student).some(section => isSameSection(section, name));
 }
 
 function readGrades(journalFile: string | undefined): ClassGrades | undefined {

@@ -7,12 +7,15 @@
  * Read next: course-journal.ts, which records it; commands/rules-matters.ts, which words it.
  */
 import {definedFields} from '../../host/json';
-import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
+import {groupedBy} from '../../system/grouped-by';
+import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';
 import type {RulesChange} from '../journal/former-rules';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {classListsIn, policyThatStands} from '../journal/telling-runs';
+import {isSectionOfPolicy, listGroupsIn, mayBeJoinedByCanvas} from '../people/section-cells';
+import {sectionsIn} from '../people/sections';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {ownReports} from '../reports/report-files';
@@ -22,7 +25,7 @@ import {COMPARED_REPORT, findMovedTotals} from '../reports/reported-totals';
 /** Returns the change that the journal lacks so far. @param folder has the reports. */
 export function findRulesChange(folder: string, grades: ClassGrades): RulesChange | undefined {
   const runs = grades.journal?.runs ?? [];
-  const from = policyThatStands(runs)?.formerRules;
+  const from = findFormerRules(grades);
   if (from !== undefined) return {from, ...definedFields({moves: compareReports(folder, grades)})};
   const recorded = recordedRulesChange(runs);
   if (recorded === undefined) return findChangeOfOldGradings(folder, grades);
@@ -32,10 +35,39 @@ export function findRulesChange(folder: string, grades: ClassGrades): RulesChang
   return moves && {...recorded, moves};
 }
 
-/** Joins what the clones of a course have found. One with reports knows more than one without. */
+/** Returns the version that the reports went by, unless today's rules cannot move this class. */
+export function findFormerRules({journal, run, people, labs}: ClassGrades): number | undefined {
+  const from = policyThatStands(journal?.runs ?? [])?.formerRules;
+  if (from !== 3) return from;
+  const cells = new Set(people.rows.flatMap(row => labs.flatMap(({lab}) => sectionsIn(row, lab))));
+  const hasNewGroup = [...cells].filter(mayBeJoinedByCanvas)
+    .map(cell => listGroupsIn(cell, run.policy))
+    .some(groups => groups.length > 1 && groups.some(one => isSectionOfPolicy(one, run.policy)));
+  return hasNewGroup ? from : undefined;
+}
+
+export interface RecordedChange {
+  /** The course took up this version. */
+  readonly version: number;
+  /** The first clone did so at this time. */
+  readonly at: string;
+  readonly change: RulesChange;
+}
+
+/** Lists one change for each version that a course has taken up, the oldest first. */
+export function listRulesChanges(runs: readonly RunLine[]): readonly RecordedChange[] {
+  const lists = classListsIn(runs).filter(({rulesChange}) => rulesChange !== undefined);
+  return [...groupedBy(lists, list => list.formerRules ?? todaysRulesVersion(list.policy))]
+    .map(([version, own]) =>
+      ({version, at: own[0]!.at!, change: joinChanges(own.map(list => list.rulesChange!))}));
+}
+
 export function recordedRulesChange(runs: readonly RunLine[]): RulesChange | undefined {
-  const changes = classListsIn(runs).flatMap(({rulesChange}) => rulesChange ?? []);
-  if (changes.length === 0) return undefined;
+  return listRulesChanges(runs).at(-1)?.change;
+}
+
+/** Joins what the clones of a course have found. One with reports knows more than one without. */
+function joinChanges(changes: readonly RulesChange[]): RulesChange {
   const from = Math.min(...changes.map(change => change.from));
   if (changes.every(({moves}) => moves === undefined)) return {from};
   const movesByStudent = new Map(changes.toReversed().flatMap(({moves = []}) => moves)
@@ -58,14 +90,14 @@ function findChangeOfOldGradings(folder: string, grades: ClassGrades): RulesChan
   const own = ownReports(folder);
   if (own.hasRecord() && !own.isUnchanged(COMPARED_REPORT)) return undefined;
   const moves = findMovedTotals(folder, grades) ?? [];
-  return moves.length === 0 ? undefined : {from: RULES_VERSION, moves};
+  return moves.length === 0 ? undefined : {from: todaysRulesVersion(grades.run.policy), moves};
 }
 
 /** A clone without reports took up the rules first. This clone may have those of that moment. */
 function compareAfterPull(folder: string, runs: readonly RunLine[]): RulesChange['moves'] {
-  const {at} = classListsIn(runs).find(({rulesChange}) => rulesChange !== undefined)!;
+  const {at} = listRulesChanges(runs).at(-1)!;
   const handIns = new HandIns();
-  handIns.read(journalFile(folder), {before: at!});
+  handIns.read(journalFile(folder), {before: at});
   if (handIns.runs.length === 0) return undefined;
   const grades = wholeClassGrades(handIns);
   return areReportsBehind(folder, grades) ? undefined : findMovedTotals(folder, grades);

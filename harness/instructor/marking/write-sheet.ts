@@ -8,7 +8,7 @@
 import {stringify} from 'csv-stringify/sync';
 import {WrongUse} from '../../system/wrong-use';
 import {isTextCell} from '../journal/acts';
-import {listSectionNames} from '../people/listed-sections';
+import {isInSection, listedSections, listTutorGroupsOf} from '../people/listed-sections';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {earnedPoints, roundPoints} from '../points/grade';
@@ -117,10 +117,12 @@ function chooseStudents(grades: ClassGrades, {lab, section}: SheetPlan): readonl
   const students = listSheetStudents(grades).filter(({grade}) => rows.hasRow(grade, lab));
   const all = sortForMarking(grades, students, lab);
   if (section === undefined) return all;
+  const {policy} = grades.run;
   const sectionsOf = ({person}: SheetStudent): readonly string[] =>
-    listSectionNames(person.student);
-  const chosen = all
-    .filter(student => sectionsOf(student).map(plainKey).includes(plainKey(section)));
+    listTutorGroupsOf(person.student, policy);
+  const chosen = all.filter(one => isInSection(one.person.student, section, policy) ||
+    [...sectionsOf(one), ...listedSections(one.person.student)]
+      .map(plainKey).includes(plainKey(section)));
   if (chosen.length > 0) return chosen;
   if (rows.hidesNames(lab)) {
     throw new WrongUse(`lab ${lab} is anonymous, so its students' tutor groups are not known`);

@@ -9,6 +9,8 @@ import {NO_SECTION} from '../points/due-dates';
 import type {Student} from '../points/grade';
 import {SECTIONS} from './lists/roster';
 import type {Person} from './register';
+import {isSameSection, listGroupsIn} from './section-cells';
+import type {NamedSections} from './section-cells';
 
 interface Listing {
   /** The journal recorded the list at this time, in ISO 8601. */
@@ -23,14 +25,18 @@ export function listedSections(student: Student | undefined): readonly string[] 
   return student?.section?.split(SECTIONS) ?? [];
 }
 
-/** Brightspace writes "Lecture 001,Tutorial 014", whereas "Tuesday, 10:00" is one name. */
-export function splitSection(section: string): readonly string[] {
-  return section.split(/(?<=\S),(?=\S)/);
+export function listTutorGroupsOf(
+  student: Student | undefined, policy: NamedSections,
+): readonly string[] {
+  return [...new Set(listedSections(student).flatMap(cell => listGroupsIn(cell, policy)))];
 }
 
-/** Lists every name that finds the student. A cell with several groups also counts as a whole. */
-export function listSectionNames(student: Student | undefined): readonly string[] {
-  return [...new Set(listedSections(student).flatMap(cell => [...splitSection(cell), cell]))];
+/** The name is read as if the policy had it, so a whole cell finds the student too. */
+export function isInSection(
+  student: Student | undefined, name: string, {sections}: NamedSections,
+): boolean {
+  const named = {sections: {...sections, [name]: {labs: {}}}};
+  return listTutorGroupsOf(student, named).some(group => isSameSection(group, name));
 }
 
 export class ListedSections {

@@ -26,15 +26,16 @@ import type {Policy, StudentPolicy} from '../points/policy';
 import {withMoodleTimes} from '../reports/formats/moodle-times';
 import type {Timed} from '../reports/formats/moodle-times';
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
-import {idleExtensions, isSameSection} from '../points/due-dates';
+import {idleExtensions} from '../points/due-dates';
 import {PolicyNames} from '../points/policy-names';
 import {SubmissionEntries} from '../points/named-entries';
 import type {Named} from '../points/named-entries';
 import type {Lab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
-import {listSectionNames} from './listed-sections';
+import {listTutorGroupsOf} from './listed-sections';
 import {GIVE_WORKSHEET, hasMoodleName} from './moodle-download';
 import {nameList} from './name-list';
+import {isSameSection} from './section-cells';
 import {namesOnlyTeam} from './team-uploads';
 import type {GradedCourse} from './team-uploads';
 
@@ -202,7 +203,8 @@ export function notesOnStudents(
   const ofMembers = resolved.listOfMembers().filter(({settings}) => settings.alone !== true);
   const ofTeams = resolved.entries
     .filter(({kind, people, settings}) => kind === 'team' && people.length > 1 && settings.alone);
-  const known = all.flatMap(({students}) => students.flatMap(listSectionNames));
+  const known = all.flatMap(({students}) => students)
+    .flatMap(student => listTutorGroupsOf(student, policy));
   const strangers = Object.keys(policy.sections ?? {})
     .filter(section => !known.some(one => isSameSection(one, section)));
   return [

@@ -6,7 +6,8 @@
  */
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
-import {isSameSection, listOwnSections, ownDueDates} from './due-dates';
+import {isSameSection} from '../people/section-cells';
+import {listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {GrantedExtension, LabAccount, TutorGroupDate} from './lab-account';
 import {lateCostsInWords} from './late-rule';

@@ -7,8 +7,9 @@
  * nothing is late.
  * Read next: ./calendar.ts, for days; late-days.ts, which counts from these dates.
  */
-import {listedSections, splitSection} from '../people/listed-sections';
+import {listedSections} from '../people/listed-sections';
 import type {Person} from '../people/register';
+import {isSameSection, listGroupsIn} from '../people/section-cells';
 import type {OwnDueDate} from './grade';
 import {daysLater, hoursLater} from './calendar';
 import {lastMomentMs, moveDueDate, onCourseClock} from './due-day';
@@ -85,22 +86,6 @@ export function idleExtensions(policy: Policy): readonly string[] {
         due !== undefined && usual.some(one => isLater(due, one, policy));
       return usual.length === 0 || !moves;
     }).map(([lab]) => `${name} (lab ${lab})`));
-}
-
-/** Whether a roster's word for a tutor group is the policy's. */
-export function isSameSection(one: string, other: string): boolean {
-  const keyOf = (text: string): string =>
-    text.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase();
-  return keyOf(one) === keyOf(other);
-}
-
-/** A cell with several groups is one group only if the policy names it as a whole. */
-export function listGroupsIn(cell: string, policy: Policy): readonly string[] {
-  return isSectionOfPolicy(cell, policy) ? [cell] : splitSection(cell);
-}
-
-export function isSectionOfPolicy(section: string, {sections = {}}: Policy): boolean {
-  return Object.keys(sections).some(name => isSameSection(name, section));
 }
 
 function dueIn(section: string, lab: number, {sections = {}, labs}: Policy): string | undefined {

@@ -4,7 +4,7 @@
  * Promises: nothing is written. The description of a lab reads no student's files.
  * Read next: protocol.ts; save-edit.ts.
  */
-import {listedSections, splitSection} from '../../people/listed-sections';
+import {listTutorGroupsOf} from '../../people/listed-sections';
 import {settledPoints} from '../../points/grade';
 import {isAnonymous} from '../../reports/anonymous-view';
 import {oneLine} from '../../reports/formats/plain-text';
@@ -82,7 +82,7 @@ function listStudent(marked: MarkedLab, owner: StudentOwner, rule: UnmarkedRule)
     key, label,
     submission: student.grade.submission,
     sections: isAnonymous(student.grade) ? []
-      : listedSections(student.person.student).flatMap(splitSection),
+      : listTutorGroupsOf(student.person.student, marked.grades.run.policy),
     isUnmarked: rule.isUnmarked(owner),
     ...file !== undefined && {file},
     ...problem !== undefined && {problem},

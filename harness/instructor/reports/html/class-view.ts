@@ -6,6 +6,8 @@
  */
 import {allLabs} from '../../../scenario/labs';
 import {groupedBy} from '../../../system/grouped-by';
+import {listTutorGroupsOf} from '../../people/listed-sections';
+import {studentsOf} from '../../points/grade';
 import type {Grade, LabGrade} from '../../points/grade';
 import {courseMoment, labClock} from '../../points/lateness';
 import {DEFAULT_POLICY, worthOf} from '../../points/policy';
@@ -20,12 +22,15 @@ import {flagsOf, listSettledFlags} from './flags';
 import type {Content} from './markup';
 import {brief, html, joined, pointsText} from './markup';
 
+const SECTION_LENGTH_MAX = 80;
+
 export interface Entry {
   readonly grade: StaffGrade;
   /** Of its page, without folder and ending; empty while it has none. */
   readonly file: string;
   /** A word such as the student's id. It is set only if somebody else has the same name. */
   readonly distinction?: string | undefined;
+  readonly sections: readonly string[];
   /** What sets it apart from the rest of the class. */
   readonly flags: readonly Flag[];
   /** These need no look any more, because staff have marked the submission by hand. */
@@ -54,6 +59,8 @@ export interface ClassView {
   readonly labs: readonly ViewedLab[];
   /** A flag that all have says something about the run, not about a submission. */
   readonly common: readonly Flag[];
+  /** Lists the tutor groups of a grade's students. */
+  readonly sectionsOf: (grade: Grade) => readonly string[];
 }
 
 export function viewOf(
@@ -72,13 +79,14 @@ export function viewOf(
     .map(lab => [lab.lab, lab] as const));
   const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
+  const sectionsOf = (grade: Grade): readonly string[] => listShownSections(grade, policy);
   const entries = grades.flatMap((whole, position) => {
     if (!rows.hasAnyRow(whole, [...labs.keys()])) return [];
     const grade = rows.show(whole);
     const own = flags[position]!.filter(({kind}) => !isWeak || kind !== 'sandbox');
     return {
       grade, file: files[position] ?? '', distinction: distinctions.get(whole),
-      flags: flagsForStaff(own, grade),
+      sections: sectionsOf(grade), flags: flagsForStaff(own, grade),
       settledFlags: listSettledFlags(grade, markedLabs[position]!),
     };
   });
@@ -90,8 +98,14 @@ export function viewOf(
       const due = policy?.labs[lab.lab]?.due;
       return due === undefined ? lab : {...lab, due};
     }),
-    common,
+    common, sectionsOf,
   };
+}
+
+function listShownSections(grade: Grade, policy: Policy = DEFAULT_POLICY): readonly string[] {
+  const sections = studentsOf(grade).flatMap(student => listTutorGroupsOf(student, policy))
+    .map(section => brief(section, SECTION_LENGTH_MAX));
+  return [...new Set(sections)].filter(section => section !== '');
 }
 
 function refusedLabs(grades: readonly Grade[], policy: Policy = DEFAULT_POLICY): ViewedLab[] {

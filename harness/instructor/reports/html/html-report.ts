@@ -19,7 +19,6 @@ import type {SharedPart} from '../shared-feedback';
 import {findExampleRun} from '../shown-run';
 import {nameForStaff, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
-import {sectionsOf} from './class/class-filters';
 import {classPage} from './class/class-page';
 import type {ClassScope} from './class/class-page';
 import {findComment, mistakeFile} from './class/mistake-list';
@@ -181,7 +180,7 @@ function describeLink(entry: Entry | undefined): unknown {
 function* staffFiles(
   {entries, rows, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
 ): Generator<ReportFile> {
-  const entriesBySection = groupedBy(entries, ({grade}) => sectionsOf(grade)[0] ?? '');
+  const entriesBySection = groupedBy(entries, ({sections}) => sections[0] ?? '');
   const ordered = [...entriesBySection.values()].flat()
     .sort((a, b) => Number(isAnonymous(a.grade)) - Number(isAnonymous(b.grade)));
   for (const [position, entry] of ordered.entries()) {

@@ -120,9 +120,9 @@ describe('a journal', () => {
 
   it('with newer rules is refused, even if its schema is known', () => {
     const run = madeRun(['kim']);
-    const newer = {...run, policy: {...run.policy, rulesVersion: 4}};
+    const newer = {...run, policy: {...run.policy, rulesVersion: 5}};
     fs.writeFileSync(file, `${JSON.stringify(newer)}\n`);
-    expect(() => read()).to.throw('newer version of the kit (version 4 of the rules');
+    expect(() => read()).to.throw('newer version of the kit (version 5 of the rules');
   });
 
   it('stores a run with a schema that older kits refuse', () => {

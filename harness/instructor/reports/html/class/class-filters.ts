@@ -7,8 +7,6 @@
  * Read next: filter-script.ts, which runs in the page; class-states.ts.
  */
 import {studentsOf} from '../../../points/grade';
-import type {Grade} from '../../../points/grade';
-import {listedSections, splitSection} from '../../../people/listed-sections';
 import {STATES, stateMarks} from './class-states';
 import {shortLabName} from '../class-view';
 import type {ClassView, Entry} from '../class-view';
@@ -19,7 +17,7 @@ const WORD_MOST = 80;
 
 /** @param lab of a page that shows only one. */
 export function filters({entries, labs}: ClassView, lab: number | undefined): Content {
-  const groups = [...new Set(entries.flatMap(({grade}) => sectionsOf(grade)))].sort();
+  const groups = [...new Set(entries.flatMap(({sections}) => sections))].sort();
   const labChoices = labs.map(viewed => [String(viewed.lab), shortLabName(viewed)] as const);
   return html`<form class="filters" role="search" aria-label="Find submissions" hidden=""
 data-lab="${lab ?? ''}">
@@ -45,13 +43,6 @@ export function filterMarks(entry: Entry): Content {
   const {submission} = entry.grade;
   const words = studentsOf(entry.grade).flatMap(({id, name, email}) => [id, name, email]);
   const find = [submission, ...words].map(word => brief(word ?? '', WORD_MOST)).join(' ');
-  return html`data-find="${find}" data-group="${sectionsOf(entry.grade).join('\n')}"
+  return html`data-find="${find}" data-group="${entry.sections.join('\n')}"
 data-states="${stateMarks(entry)}"`;
-}
-
-/** The tutor groups of its students: mostly one, or none where no list says. */
-export function sectionsOf(grade: Grade): readonly string[] {
-  const sections = studentsOf(grade).flatMap(listedSections).flatMap(splitSection)
-    .map(section => brief(section, WORD_MOST));
-  return [...new Set(sections)].filter(section => section !== '');
 }

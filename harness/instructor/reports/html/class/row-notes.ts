@@ -20,7 +20,6 @@ import {FLAG_WORDS, flagTitle} from '../flags';
 import type {Flag} from '../flags';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
-import {sectionsOf} from './class-filters';
 
 interface NoteScope {
   /** The default is all labs. */
@@ -68,10 +67,10 @@ export function flagsInLab(
 }
 
 /** The id is left out if the name shows it already. */
-export function whoInWords({grade, distinction}: Entry): Content {
+export function whoInWords({grade, distinction, sections}: Entry): Content {
   const {id = ''} = grade.student ?? {};
   const isShown = id === '' || id === distinction || id === nameOf(grade);
-  const words = [...isShown ? [] : [id], ...findTeamName(grade), ...sectionsOf(grade)];
+  const words = [...isShown ? [] : [id], ...findTeamName(grade), ...sections];
   return words.length === 0 ? NOTHING
     : html` <span class="quiet small">${words.map(word => brief(word, 40)).join(' · ')}</span>`;
 }

@@ -8,7 +8,6 @@ import type {Grade, LabGrade} from '../../../points/grade';
 import {freeTime, momentInWords} from '../../../points/lateness';
 import {labStatesInWords} from '../../lab-states';
 import {averageOf, listStudentGrades, pointsInLab} from './class-figures';
-import {sectionsOf} from './class-filters';
 import type {ClassView, Entry, ViewedLab} from '../class-view';
 import {linkTo, submissionsInWords} from '../class-view';
 import type {Content} from '../markup';
@@ -51,7 +50,7 @@ function gainOf({points, handIns = []}: LabGrade): number {
   return points - (handIns[0]?.points ?? points);
 }
 
-function groupTable(grades: readonly Grade[], {labs}: ClassView): Content {
+function groupTable(grades: readonly Grade[], {labs, sectionsOf}: ClassView): Content {
   const groups = [...new Set(grades.flatMap(sectionsOf))].sort();
   if (groups.length === 0) return NOTHING;
   const cell = ({lab}: ViewedLab, members: readonly Grade[]): Content => {
