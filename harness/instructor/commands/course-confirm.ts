@@ -14,6 +14,7 @@ import {newActAfter} from '../journal/acts';
 import type {ActLine, ConfirmedItem} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {pointsByStudent} from '../points/point-changes';
+import {REOPENED_ROW} from '../reports/formats/moodle-states';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {areReportsBehind} from '../reports/report-stamp';
@@ -51,8 +52,11 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
     },
     finish(act) {
       const after = change.record();
-      // Confirmed missing work is a 0, which the filled-in worksheet lacks.
-      if (movesSince(change.before, after).lines.length > 0) files.keepsWorksheet = false;
+      // The filled-in worksheet lacks a confirmed 0, and the row of a reopened attempt.
+      const addsRow = act.type === 'confirm' && act.items.some(({kind}) => kind === REOPENED_ROW);
+      if (addsRow || movesSince(change.before, after).lines.length > 0) {
+        files.keepsWorksheet = false;
+      }
       change.finish(after, `${actInWords(act)}.`, findScope(act, grades));
     },
   });

@@ -13,7 +13,7 @@ import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {confirmationsOf, IN_TEXT, listingMatter} from '../reports/matters';
 import {ownReports} from '../reports/report-files';
 import {ReportMemory} from '../reports/report-memory';
 import {findUploadCode} from '../reports/upload-code';
@@ -78,7 +78,7 @@ function tryUploads(
     if (gist !== undefined) matters.push({text, ...gist});
   };
   const context: ReportContext = {
-    ...files, ...findUploads(classGrades, askedLabs),
+    ...files, ...findUploads(classGrades, askedLabs), ...confirmationsOf(classGrades),
     policy, kit, tell, memory: new ReportMemory(ownReports(outFolder)),
     canvasWork: findCanvasWork(classGrades),
     canvasLabs: new CanvasLabs(readUploadNote(outFolder).canvasLabs, files.labsRequest),

@@ -45,7 +45,7 @@ export function saysNoSubmission({state = '', isUnread}: WorksheetEntry): boolea
 }
 
 /** Moodle's downloads have only the newest attempt, and a reopened one is still empty. */
-export function saysReopened({state = ''}: WorksheetEntry): boolean {
+export function saysReopened({state = ''}: Pick<WorksheetEntry, 'state'>): boolean {
   return /^Reopened\b/i.test(state);
 }
 

@@ -1,8 +1,8 @@
 /**
  * Recognizes a download from Moodle, so that remedies can name its worksheet before a roster.
  *
- * Moodle's names have no id, and its loose files have the time of the download. The worksheet has
- * both facts, and nobody has to type it.
+ * Moodle's names have no id, and a file's date is only that of its upload, in the site's zone. The
+ * worksheet has the student and the time of her hand-in, and nobody has to type it.
  * Read next: who-is-who.ts; reports/formats/moodle-rows.ts.
  */
 import {listWorksheets} from '../journal/worksheets';

@@ -13,7 +13,7 @@ import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {teamIn} from '../points/reach';
-import type {Matter} from './formats/report-maker';
+import type {Matter, ReportContext} from './formats/report-maker';
 
 /** The words after the count in a headline: ['submission is late', 'submissions are late']. */
 export type CountedWords = readonly [singular: string, plural: string];
@@ -72,6 +72,11 @@ export function unlessConfirmed(
   if (open === undefined) return [];
   // Results without a course show no code, because no command takes it.
   return [canConfirm(grades) ? {...item, ...open} : item];
+}
+
+/** Lets a format ask which of its items staff have confirmed. */
+export function confirmationsOf(grades: ClassGrades): Pick<ReportContext, 'unlessConfirmed'> {
+  return {unlessConfirmed: (item, doubt) => unlessConfirmed(item, doubt, grades)};
 }
 
 /** Returns the students of an item's submission, and their partners in its first lab. */

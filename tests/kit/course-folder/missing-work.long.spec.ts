@@ -335,6 +335,8 @@ describe('missing work', () => {
       expect(lastLine(await trial.confirmMissing()))
         .to.include('Nobody else\'s points moved. ').and.to.include('download a fresh worksheet');
       expect(fs.existsSync(trial.at('course/results/moodle-worksheet.csv'))).to.equal(false);
+      expect(lastLine(await report(statuses))).to.include('before you upload');
+      await printedBy(() => confirmItems(trial.open(), [findItems('0 for First3')[0]!.code!]));
       expect(lastLine(await report(statuses))).to.include('Upload ');
     });
 
@@ -357,7 +359,7 @@ describe('missing work', () => {
       await report([REOPENED, undefined, undefined, REOPENED]);
       expect(upTo(4).map(readCell)).to.deep.equal([8, 8, 0, 0]);
       expect(findItems('newer submission')).to.deep.equal([]);
-      expect(findItems('reopened').map(({text}) => text))
+      expect(findItems('has reopened').map(({text}) => text))
         .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
     });
 
@@ -382,7 +384,7 @@ describe('missing work', () => {
       await grade([0], {moodle: writeWorksheet([SUBMITTED, REOPENED, NOTHING])});
       await trial.confirmMissing();
       await report([SUBMITTED, REOPENED, NOTHING, REOPENED]);
-      expect(findItems('reopened').map(({text}) => text))
+      expect(findItems('has reopened').map(({text}) => text))
         .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
     });
 

@@ -13,8 +13,6 @@ import {newActAfter} from '../../journal/acts';
 import type {ActLine, StudentReference} from '../../journal/acts';
 import type {WorksheetEntry, WorksheetRecord} from '../../journal/worksheets';
 import {certainKeysOf} from '../../people/identity-keys';
-import {ListMistake} from '../../people/lists/list-mistake';
-import {readMoments} from '../../people/lists/moments';
 import type {Table} from '../../people/lists/table';
 import type {ClassGrades} from '../../points/class-grades';
 import {CourseClock} from '../../points/course-clock';
@@ -24,7 +22,7 @@ import {studentsOnWorksheet} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {readStatus} from './moodle-status';
-import {matchSubmissions, readSubmissionTimes} from './moodle-times';
+import {matchSubmissions, readDates, readSubmissionTimes} from './moodle-times';
 import type {NamedSubmission} from './moodle-times';
 import type {MoodleWorksheet} from './report-maker';
 
@@ -102,22 +100,6 @@ function referToStudents(
     if (isTied && certainKeysOf(student).length > 0) return {student, submission: ''};
     return submission === undefined ? undefined : {submission};
   });
-}
-
-/** An empty cell stays empty, and one that cannot be read becomes undefined. */
-function readDates(
-  texts: readonly string[], clock: CourseClock | undefined,
-): readonly (string | undefined)[] {
-  const readAll = (some: readonly string[]): readonly string[] | undefined => {
-    try {
-      return readMoments(some.map(text => ({place: '', text: text.trim()})), clock).moments;
-    } catch (error) {
-      if (error instanceof ListMistake) return undefined;
-      throw error;
-    }
-  };
-  // One clear date settles the order of day and month for its whole column.
-  return readAll(texts) ?? texts.map(text => readAll([text])?.[0]);
 }
 
 function findCommonest(dates: readonly (string | undefined)[]): readonly string[] {

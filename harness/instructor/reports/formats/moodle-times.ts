@@ -1,12 +1,14 @@
 /**
- * When submissions were handed in, as a worksheet says that Moodle exported.
+ * The times in Moodle's worksheet: when work was handed in, and when it was last graded.
  *
  * Promises: a row's time is for its download, or else for its student's submission; a time that is
  * known already stays; a worksheet whose times cannot be read is told, and still takes grades.
  * Read next: ../../people/lists/moments.ts; moodle-rows.ts.
  */
 import type {Submission} from '../../grader/intake/submission';
-import type {CourseClock} from '../../points/course-clock';
+import {daysLater} from '../../points/calendar';
+import {CourseClock} from '../../points/course-clock';
+import type {Policy} from '../../points/policy';
 import {ListMistake} from '../../people/lists/list-mistake';
 import {readMoments} from '../../people/lists/moments';
 import type {Moments} from '../../people/lists/moments';
@@ -18,6 +20,7 @@ import type {MoodleRow} from './moodle-rows';
 import type {MoodleWorksheet} from './report-maker';
 
 const TITLE = 'Last modified (submission)';
+export const GRADED_AT = 'Last modified (grade)';
 
 export type NamedSubmission = Pick<Submission, 'name' | 'student' | 'students'> &
   {readonly isPseudonym?: boolean};
@@ -66,10 +69,47 @@ export function matchSubmissions(
   return new Map([...handedIn].map(([row, {submission}]) => [row, submission]));
 }
 
-/** Moodle writes a dash if nothing was handed in. Such a row gets an empty text. */
 export function readSubmissionTimes(table: Table): readonly string[] {
-  const column = table.columnOf(TITLE);
+  return readTimes(table, TITLE);
+}
+
+/** Moodle writes a dash if a row has no such time. That row gets an empty text. */
+function readTimes(table: Table, title: string): readonly string[] {
+  const column = table.columnOf(title);
   return table.rows.map((_, row) => table.cell(row, column).replace(/^-$/, ''));
+}
+
+/**
+ * Adds the course's offset to each time of grading. A cell that cannot be read stays.
+ *
+ * Moodle writes this time in the teacher's zone, but reads a bare one in the site's. It then skips
+ * each row whose grade seems newer than that.
+ */
+export function addGradingOffsets(table: Table, policy: Policy): void {
+  const {timeZone} = policy;
+  if (timeZone === undefined) return;
+  const column = table.columnOf(GRADED_AT);
+  const moments = readDates(readTimes(table, GRADED_AT), CourseClock.of(policy));
+  for (const [row, moment] of moments.entries()) {
+    // An hour that comes twice is read as its second, or a grade from then could never be changed.
+    if (moment) table.set(row, column, daysLater(moment, 0, timeZone));
+  }
+}
+
+/** An empty cell stays empty, and one that cannot be read becomes undefined. */
+export function readDates(
+  texts: readonly string[], clock: CourseClock | undefined,
+): readonly (string | undefined)[] {
+  const readAll = (some: readonly string[]): readonly string[] | undefined => {
+    try {
+      return readMoments(some.map(text => ({place: '', text: text.trim()})), clock).moments;
+    } catch (error) {
+      if (error instanceof ListMistake) return undefined;
+      throw error;
+    }
+  };
+  // One clear date settles the order of day and month for its whole column.
+  return readAll(texts) ?? texts.map(text => readAll([text])?.[0]);
 }
 
 function momentsIn(table: Table, clock: CourseClock | undefined): Moments {

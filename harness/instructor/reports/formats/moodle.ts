@@ -3,7 +3,7 @@
  *
  * Promises: a worksheet gets a grade only where Moodle says it can be changed. It gets only
  * numbers, because Moodle reads "EX" and "-" as 0. Whoever could not be placed is told.
- * Read next: moodle-import.ts; docs/formats.md, for what to choose in Moodle.
+ * Read next: moodle-import.ts; moodle-states.ts; docs/formats.md, for what to choose in Moodle.
  */
 import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
@@ -18,14 +18,18 @@ import {
 } from './match-students';
 import {ABOVE_MAXIMUM, importFile} from './moodle-import';
 import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import {ReopenedRows, warnOfWorkflow} from './moodle-states';
+import {addGradingOffsets, GRADED_AT} from './moodle-times';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
 import {labsOfPart, numberInCell, staysDifferent, Upload} from './upload';
+import type {Cell} from './upload';
 
-const GRADED_AT = 'Last modified (grade)';
-/** Moodle refuses a worksheet without the time of the last grade. */
-const IDENTITY_TITLES =
-  ['Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Maximum Grade', GRADED_AT];
+/** Moodle refuses a worksheet without "Grade" or its time, even one that has no rows. */
+const KEPT_TITLES = [
+  'Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Grade', 'Maximum Grade',
+  GRADED_AT,
+];
 /** Moodle skips an empty cell. */
 const UPLOAD = {file: 'moodle-worksheet.csv', importer: {canExcuse: false, canClear: false}};
 
@@ -57,47 +61,69 @@ function filledIn(
   const table = readGradebook(text, WORKSHEET);
   const upload = new Upload(table, {...UPLOAD, gradedAtColumn: table.columnOf(GRADED_AT)}, context);
   for (const note of table.notes) tell(note);
-  const {grade: column, most, changeable} = columnsOf(table);
+  const {grade: column} = columnsOf(table);
   const students = moodleRows(table);
   const candidates = listCandidates(grades, table, part);
   const matched = matchStudents(candidates, students, name => rowsOfDownload(students, name));
-  const locked: MatterItem[] = [];
-  const skipped: MatterItem[] = [];
-  const otherScale = new Set<string>();
-  const pointsMost = mostOf(grades, part);
   const why = whyUncounted(grades, part);
   if (why !== undefined) tell(`moodle-worksheet.csv: ${why}`);
   const cells = students.map(student =>
     upload.decide({student, grade: matched.grades.get(student.row), column, part}));
-  for (const cell of cells) {
-    if (cell.decision.kind !== 'points') continue;
-    const {student: {row}, decision: {points}} = cell;
-    const item = {submission: cell.grade?.submission, ...labsOfPart(part)};
-    if (changeable >= 0 && /^no$/i.test(table.cell(row, changeable).trim())) {
-      locked.push(item);
-      continue;
-    }
-    const shown = most < 0 ? '' : table.cell(row, most);
-    // Moodle writes numbers as its language does, and reads them so.
-    const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
-    upload.fill(cell, mark);
-    if (points > numberInCell(shown)) {
-      skipped.push({...item, shown: `${mark} of ${students[row]!.shown}`, facts: [points, shown]});
-    }
-    if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
-  }
+  const reopened = new ReopenedRows(table, context);
+  const {maximumByRow, ...refused} = fillCells(upload, table, cells, reopened);
   const again = describeRefill(part, context);
-  raiseRefusals(upload, {locked, skipped}, again);
+  raiseRefusals(upload, refused, again);
+  reopened.raise(upload, again);
   upload.raiseDiffering(cells.filter(staysDifferent), `${CANNOT_CLEAR}, ${again}`);
   const hasScale = table.columnOf('Scale') >= 0;
+  const pointsMost = mostOf(grades, part);
+  const otherScale = new Set([...maximumByRow.values()]
+    .filter(shown => shown !== '' && numberInCell(shown) !== pointsMost));
   warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, again);
+  warnOfWorkflow(upload, table, [...maximumByRow.keys()], part);
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
   }
   tellKept(upload.listUntouched(matched), 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
-  return upload.write(students, IDENTITY_TITLES);
+  addGradingOffsets(table, context.policy);
+  return upload.write(students, KEPT_TITLES);
+}
+
+interface Filled {
+  /** Each row that got points has Moodle's maximum here, as the worksheet writes it. */
+  readonly maximumByRow: ReadonlyMap<number, string>;
+  readonly locked: readonly MatterItem[];
+  readonly skipped: readonly MatterItem[];
+}
+
+function fillCells(
+  upload: Upload, table: Table, cells: readonly Cell[], reopened: ReopenedRows,
+): Filled {
+  const {most, changeable} = columnsOf(table);
+  const maximumByRow = new Map<number, string>();
+  const locked: MatterItem[] = [];
+  const skipped: MatterItem[] = [];
+  for (const cell of cells) {
+    if (cell.decision.kind !== 'points') continue;
+    const {student, decision: {points}} = cell;
+    const item = {submission: cell.grade?.submission, ...labsOfPart(cell.part)};
+    if (changeable >= 0 && /^no$/i.test(table.cell(student.row, changeable).trim())) {
+      locked.push(item);
+      continue;
+    }
+    if (reopened.withhold(cell, points)) continue;
+    const shown = most < 0 ? '' : table.cell(student.row, most);
+    // Moodle writes numbers as its language does, and reads them so.
+    const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
+    upload.fill(cell, mark);
+    maximumByRow.set(student.row, shown);
+    if (points > numberInCell(shown)) {
+      skipped.push({...item, shown: `${mark} of ${student.shown}`, facts: [points, shown]});
+    }
+  }
+  return {maximumByRow, locked, skipped};
 }
 
 /** Without names, the members of a group in an earlier lab would claim the group's rows too. */
@@ -111,8 +137,7 @@ function listCandidates(
 }
 
 function raiseRefusals(
-  upload: Upload, {locked, skipped}: Record<'locked' | 'skipped', readonly MatterItem[]>,
-  again: string,
+  upload: Upload, {locked, skipped}: Pick<Filled, 'locked' | 'skipped'>, again: string,
 ): void {
   upload.raise('Moodle lets nobody change the grade of', locked, {
     kind: 'locked in Moodle',

@@ -6,7 +6,7 @@
  * Read next: formats.ts, the list of them; docs/formats.md.
  */
 import type {GradedTexts} from '../../../submission/checksum';
-import type {Confirmable} from '../../points/confirmations';
+import type {Confirmable, Doubt} from '../../points/confirmations';
 import type {ExtraKind} from '../../points/extras';
 import type {Grade, LabGrade, Student} from '../../points/grade';
 import type {Policy} from '../../points/policy';
@@ -16,6 +16,7 @@ import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
 import type {Flag} from '../html/flags';
+import type {MatterItem} from '../matters';
 
 export interface ReportContext {
   readonly policy: Policy;
@@ -56,6 +57,8 @@ export interface ReportContext {
   findMarkedLabs?(grade: Grade): readonly number[];
   /** Returns the flags that staff have not settled. */
   findFlags?(grade: Grade): readonly Flag[];
+  /** Gives an item its code, and returns no item once staff have confirmed it. */
+  unlessConfirmed?(item: MatterItem, doubt: Doubt): readonly MatterItem[];
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
   /** Returns a report that this run has already written, which spares making it twice. */

@@ -5,6 +5,7 @@ import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import {stringify} from 'csv-stringify/sync';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import {checkMoodle, moodle} from '../../../../../harness/instructor/reports/formats/moodle';
 import {context, HOSTILE, hostile, PLAIN, REFUSED, WHOLE} from './example-grades';
 
@@ -124,6 +125,43 @@ describe('Moodle', () => {
     expect(warned[2]).to.match(/skips points above its maximum, .*: 4 of Ada Lovelace$/);
     expect(files([of('501')], SHEET.replace('Maximum Grade', 'Scale')).warned[1])
       .to.include('uses a scale');
+  });
+
+  describe('the time of the last grade', () => {
+    function rewrite(cell: string, zone: {timeZone?: string}): string {
+      const text = SHEET.replace('Yes,-', `Yes,"${cell}"`);
+      const asked = context({moodle: {text}, policy: {...DEFAULT_POLICY, ...zone}});
+      return parse(moodle.write([of('501')], asked).get('moodle-worksheet.csv')!)[1]![5]!;
+    }
+
+    for (const [timeZone, cell, written] of [
+      ['America/New_York', 'Monday, 6 July 2026, 12:05 AM', '2026-07-06T00:05:00-04:00'],
+      ['Asia/Kolkata', 'Tuesday, 5 January 2027, 6:49 PM', '2027-01-05T18:49:00+05:30'],
+      ['Europe/Berlin', 'Sunday, 25 October 2026, 1:59 AM', '2026-10-25T01:59:00+02:00'],
+      // This hour comes twice. Moodle would skip a grade from the second if it got the first.
+      ['Europe/Berlin', 'Sunday, 25 October 2026, 2:30 AM', '2026-10-25T02:30:00+01:00'],
+      ['Europe/Berlin', 'Sunday, 28 March 2027, 3:00 AM', '2027-03-28T03:00:00+02:00'],
+      ['Europe/Berlin', '-', '-'],
+      ['Europe/Berlin', '5/1/27 18:49', '5/1/27 18:49'],
+    ] as const) {
+      it(`is ${written} for "${cell}" in ${timeZone}`, () => {
+        expect(rewrite(cell, {timeZone})).to.equal(written);
+      });
+    }
+
+    it('stays if the course has no time zone', () => {
+      const cell = 'Tuesday, 5 January 2027, 6:49 PM';
+      expect(rewrite(cell, {})).to.equal(cell);
+    });
+  });
+
+  it('gives the points of every reopened row, however many there are', () => {
+    const numbers = Array.from({length: 30}, (_, position) => 600 + position);
+    const rows = numbers.map(n => `Participant ${n},S${n},s${n}@example.org,Reopened,,3.00,Yes,-,`);
+    const grades = numbers.map(n => of(`s${n}`, {email: `s${n}@example.org`}));
+    const {read, warned} = files(grades, [SHEET.split('\n')[0], ...rows].join('\n'));
+    expect(read.get('moodle-worksheet.csv')).to.include(',Grade,').and.not.include('Participant');
+    expect(warned.join().match(/2\.5 for S6\d\d/g)).to.have.length(30);
   });
 
   it('refuses another table before anybody is graded', () => {

@@ -1,0 +1,105 @@
+/** Moodle takes a correction in any zone, and no grade gets lost or uses up an attempt unasked. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {MoodleCourse, readColumn, readReal} from './real-moodle';
+import {printedBy, tickOnEachLook} from './trial-course';
+
+const REOPENED = 'lab1-worksheet-3-reopened.csv';
+const LEFT_OUT = 'a grade would use up a reopened attempt';
+
+describe('the states of a row in Moodle\'s worksheet', () => {
+  let trial: MoodleCourse;
+
+  beforeEach(() => {
+    tickOnEachLook('2027-01-06');
+    trial = new MoodleCourse();
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  function adjust(login: string, points: string): Promise<string> {
+    const request = {student: `${login}@uni.example`, part: '1', points, reason: 'oral check'};
+    return printedBy(() => adjustPoints(trial.open(), request));
+  }
+
+  function report(text: string): Promise<string> {
+    const moodle = trial.write('fresh.csv', text);
+    return printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
+  }
+
+  function confirm(item: string): Promise<string> {
+    const [, code] = new RegExp(`${item} \\[(\\w+)\\]`).exec(trial.readStatus()) ?? [];
+    return printedBy(() => confirmItems(trial.open(), [code!]));
+  }
+
+  it('gives a correction the offset of the teacher\'s zone', async () => {
+    trial.edit({timeZone: 'America/New_York'});
+    await trial.gradeReal(1, 'new-york.zip', 'new-york-worksheet-1.csv');
+    await adjust('ada', '+2');
+    await trial.reportReal(1, 'new-york-worksheet-2-graded.csv');
+    expect(readColumn(trial.read('results/moodle-worksheet.csv'), 'Last modified (grade)'))
+      .to.include({ada: '2027-01-05T12:58:00-05:00'});
+  });
+
+  describe('a reopened attempt', () => {
+    beforeEach(async () => {
+      await trial.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      await trial.reportReal(1, REOPENED);
+    });
+
+    it('is left out until staff confirm its points, and again after an undo', async () => {
+      expect(trial.readUpload()).to.include({ada: '8'}).and.not.to.have.property('max');
+      expect(trial.readStatus()).to.include(`${LEFT_OUT}: 8 for Max Berger [`);
+
+      expect(await confirm('8 for Max Berger'))
+        .to.include('run: course report 1 --moodle fresh.csv').and.not.to.include('Upload ');
+      expect(await trial.reportReal(1, REOPENED)).not.to.include(LEFT_OUT);
+      expect(trial.readUpload()).to.include({max: '8'});
+
+      await printedBy(() => undoInCourse(trial.open()));
+      await trial.reportReal(1, REOPENED);
+      expect(trial.readUpload()).not.to.have.property('max');
+    });
+
+    it('needs a new confirmation for other points, or for the next attempt', async () => {
+      await confirm('8 for Max Berger');
+      expect(await report(readReal(REOPENED).replace('6:49 PM",-', '7:30 PM",-')))
+        .to.include('8 for Max Berger [');
+      await adjust('max', '-1');
+      expect(await trial.reportReal(1, REOPENED)).to.include('7 for Max Berger [');
+      expect(trial.readUpload()).not.to.have.property('max');
+    });
+
+    it('needs no item if it has the points already', async () => {
+      const graded = readReal(REOPENED).replace(/(Reopened.*?PM",,),/, '$18.00,');
+      expect(await report(graded)).not.to.include(LEFT_OUT);
+      expect(trial.readUpload()).not.to.have.property('max');
+    });
+  });
+
+  it('writes only the confirmed row if Moodle has reopened the whole class', async () => {
+    await trial.gradeReal(1, 'attempts.zip', 'attempts-worksheet-1.csv');
+    await adjust('ada', '+1');
+    expect(await trial.reportReal(1, 'attempts-worksheet-2.csv')).to.include('before you upload');
+    expect(trial.readUpload()).to.deep.equal({});
+    await confirm('6.6 for Ada Lindqvist');
+    await trial.reportReal(1, 'attempts-worksheet-2.csv');
+    expect(trial.readUpload()).to.deep.equal({ada: '6.6'});
+  });
+
+  it('asks for the release under marking workflow, until all grades are released', async () => {
+    expect(await trial.gradeReal(1, 'workflow-small.zip', 'workflow-small-worksheet-1.csv'))
+      .to.include('until you release them in Moodle');
+    const graded = readReal('workflow-small-worksheet-2-graded.csv');
+    await report(graded.replace(/"Not marked"/, 'Released'));
+    expect(trial.readStatus()).to.match(/state to "Released" \[[^\]]*\] \[puts no grade in doubt/);
+    expect(await report(graded.replaceAll('"Not marked"', 'Released'))).not.to.include('workflow');
+    expect(trial.readStatus()).not.to.include('workflow');
+  });
+});
