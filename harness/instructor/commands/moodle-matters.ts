@@ -1,5 +1,5 @@
 /**
- * Lists the doubts that Moodle's grading worksheets leave about dates and drafts.
+ * Lists the doubts that Moodle's grading worksheets leave about dates, drafts and groups.
  *
  * Promises: pure. They come from the journal, so they stand until their cause is gone or staff
  * confirm them.
@@ -16,6 +16,7 @@ import {lateRuleInWords} from '../points/late-rule';
 import {momentInWords} from '../points/lateness';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {dueDatesIn} from '../points/policy';
+import {UNNUMBERED} from '../reports/formats/feedback-zip';
 import type {Matter} from '../reports/formats/report-maker';
 import {asHarmless, listingMatter, offerConfirmation} from '../reports/matters';
 import type {CountedWords} from '../reports/matters';
@@ -60,12 +61,13 @@ class WorksheetCheck {
   findMatters(): readonly Matter[] {
     const {policy} = this.grades.run;
     const ofColumn = [...this.findTie(), ...this.findOtherDate()];
+    const ofWork = [...this.findDrafts(), ...this.findDefaultGroup()];
     if (lateRuleInWords(policy.late).length === 0) {
-      return [...asHarmless(ofColumn), ...this.findDrafts()];
+      return [...asHarmless(ofColumn), ...ofWork];
     }
     return [
       ...ofColumn, ...this.findUnread(), ...this.findDisagreements(), ...this.findRefunds(),
-      ...this.findBorrowedDates(), ...this.findDrafts(),
+      ...this.findBorrowedDates(), ...ofWork,
     ];
   }
 
@@ -189,6 +191,20 @@ class WorksheetCheck {
       words: ['submission is only a draft', 'submissions are only drafts'],
       remedy: `If a draft should not count, ${ifUnwanted}`,
       rows: this.rows.filter(({entry}) => entry.isDraft),
+    });
+  }
+
+  /** With declared teams, team-matters.ts lists such a submission. */
+  private findDefaultGroup(): readonly Matter[] {
+    if (this.grades.people.teams.isDeclared(this.lab)) return [];
+    const rows = this.rows.filter(({grade}) => UNNUMBERED.test(grade.submission));
+    return this.list({
+      what: 'Moodle shares one submission among all students without a group, so they all get ' +
+        `its points in lab ${this.lab}`,
+      kind: 'default group',
+      words: ['submission counts for all without a group', 'submissions count for all without one'],
+      remedy: 'Find out whose work it is, and adjust the points of the others',
+      rows: rows.length > 1 ? rows : [],
     });
   }
 

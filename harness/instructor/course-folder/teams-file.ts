@@ -132,7 +132,8 @@ export class TeamsFile {
     const numberColumn = table.columnOf('canvas_group_id');
     const namesByKey = new Map<string, string>();
     return table.rows.map((_, row) => {
-      const name = oneLine(table.cell(row, teamColumn)).normalize('NFC');
+      const cell = oneLine(table.cell(row, teamColumn)).normalize('NFC');
+      const name = this.isFromMoodle ? unescapeHtml(cell) : cell;
       const number = table.idCell(row, numberColumn);
       if (number === '' && isNoTeam(name)) return undefined;
       const key = this.isExport ? `${name} ${number}` : groupKey(name);
@@ -191,6 +192,11 @@ export class TeamsFile {
   private mistake(row: number, text: string): ListMistake {
     return new ListMistake(`${this.shown}:${this.table.rows[row]!.line}: ${text}`);
   }
+}
+
+/** Moodle escapes the names in a grouping's download, but not in its other lists. */
+function unescapeHtml(name: string): string {
+  return name.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
 }
 
 function hasPartners(team: readonly TeamLine[]): boolean {

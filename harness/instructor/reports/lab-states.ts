@@ -20,7 +20,9 @@ export function labState(grade: Grade, lab: number): LabState {
   if (grade.labs.some(graded => graded.lab === lab)) return 'graded';
   if (grade.refusals?.some(refusal => refusal.lab === lab)) return 'refused';
   if (grade.pending?.includes(lab) || grade.unwitnessed?.includes(lab)) return 'not graded yet';
-  return isRefusedWhole(grade) ? 'refused' : 'handed in nothing';
+  if (isRefusedWhole(grade)) return 'refused';
+  // An upload that waits for its owner may be hers.
+  return grade.maybeAlso && grade.overdue?.includes(lab) ? 'not graded yet' : 'handed in nothing';
 }
 
 /** In a course, this takes a witness for each of her labs. Elsewhere the roster says so. */

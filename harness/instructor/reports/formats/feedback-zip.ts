@@ -30,7 +30,7 @@ import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
 const PAGE = 'feedback.html';
 const MOODLE = /^.+_assignsubmission_[a-z]+/s;
 /** Moodle writes 'Default group_assignsubmission_file' for students without a group. */
-const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
+export const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
