@@ -16,7 +16,8 @@ import {checksumOf} from '../../../harness/submission/checksum';
 import {bySize} from '../full-size';
 import {textOf} from '../grade/reports/html/made-pages';
 import {foundLab, foundScenario, madeGrade, madeLab, madeScenario} from '../grade/run/made-grades';
-import {fakePool, NAMES, printedBy, TrialCourse} from './trial-course';
+import {writeWorksheet} from './moodle-worksheet';
+import {fakePool, handedInOn, NAMES, printedBy, TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, TrialPage} from './trial-page';
 import {refusalOf, TrialSheet} from './trial-sheet';
 
@@ -225,11 +226,9 @@ describe('an anonymous class', () => {
         const name = platform === 'canvas' ? `anon_k${lab}${n}_700${n}_` : `${moodleName(n)}/`;
         trial.write(`in${lab}/${name}log.ts`, `// 10 ${lab} ${n}`);
       }
-      const time = '"Tuesday, 10 November 2020, 11:00 AM"';
-      const rows = [1, 2, 3].map(n => `Participant ${n},Submitted for grading,,10,Yes,${time},-,`);
-      const header = 'Identifier,Status,Grade,Maximum Grade,Grade can be changed,' +
-        'Last modified (submission),Last modified (grade),Feedback comments';
-      const moodle = trial.write('worksheet.csv', [header, ...rows].join('\n'));
+      const row = {status: 'Submitted for grading', submittedAt: new Date(handedInOn(0))};
+      const rows = [1, 2, 3].map(participant => ({participant, ...row}));
+      const moodle = trial.write('worksheet.csv', writeWorksheet(rows, 'Europe/Berlin'));
       return trial.grade(lab, `in${lab}`, platform === 'moodle' ? {moodle} : {});
     }
 

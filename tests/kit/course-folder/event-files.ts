@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {DUE_DAY_BY_LAB, EVENT_LABS} from './drawn-events';
 import type {RowState, Setting} from './drawn-events';
+import {writeWorksheet} from './moodle-worksheet';
 
 export interface Work {
   readonly who: number;
@@ -85,18 +86,15 @@ export class EventFiles {
     folder: string, lab: number, rows: ReadonlyMap<number, Work | RowState>,
   ): string {
     const isNamed = !this.hidesNames(lab);
-    const lines = [...rows].filter(([, row]) => row !== 'no row').map(([who, row]) => [
-      `Participant ${participantOf(who, lab)}`, ...isNamed ? [this.names[who], emailOf(who)] : [],
-      ...typeof row === 'string' ? [`${row} -  - `, '-']
-        : ['Submitted for grading -  - ', `"${3 + row.day} November 2020, 11:00"`],
-      '', '10.00', 'Yes', '-',
-    ]);
-    const titles = [
-      'Identifier', ...isNamed ? ['Full name', 'Email address'] : [], 'Status',
-      'Last modified (submission)', 'Grade', 'Maximum grade', 'Grade can be changed',
-      'Last modified (grade)',
-    ];
-    return this.write(`${folder}.csv`, [titles, ...lines].join('\n'));
+    const lines = [...rows].filter(([, row]) => row !== 'no row').map(([who, row]) => ({
+      participant: participantOf(who, lab),
+      student: isNamed ? {name: this.names[who]!, email: emailOf(who)} : undefined,
+      ...typeof row === 'string'
+        // Moodle shows the time of reopening as that of a submission.
+        ? {status: row, ...row === 'Reopened' && {submittedAt: dateOn(DUE_DAY_BY_LAB[lab]!, 13)}}
+        : {status: 'Submitted for grading', submittedAt: dateOn(row.day, 11)},
+    }));
+    return this.write(`${folder}.csv`, writeWorksheet(lines, 'UTC'));
   }
 
   submissionOf({who, lab}: Work): string {

@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {casesToTest} from '../full-size';
 import {gzip, tarOfFiles} from '../grade/intake/archives';
+import {writeWorksheet} from './moodle-worksheet';
 import type {TrialCourse} from './trial-course';
 
 export const CLASS = [
@@ -164,18 +165,14 @@ function metadata(uploads: readonly Upload[]): string {
 }
 
 function worksheet(uploads: readonly Upload[], {hidesNames}: Platform): string {
-  const rows = CLASS.map(({name, id}, who) => {
+  return writeWorksheet(CLASS.map(({name, id}, who) => {
     const upload = uploads.find(own => own.who === who);
-    const [, day, hour] = upload === undefined ? [] : /(\d\d)T(\d\d)/.exec(stamp(upload))!;
-    return [
-      `Participant ${participant({who, lab: uploads[0]!.lab})}`,
-      ...hidesNames ? [] : [name, `${id}@school.example`],
-      ...upload === undefined ? ['No submission', '-']
-        : ['Submitted for grading', `"${day} November 2020, ${hour}:00"`],
-      '', '10.00', 'Yes',
-    ].join();
-  });
-  const named = hidesNames ? '' : 'Full name,Email address,';
-  const titles = 'Status,Last modified (submission),Grade,Maximum Grade,Grade can be changed';
-  return [`Identifier,${named}${titles}`, ...rows].join('\n');
+    const lateness = upload !== undefined && upload.hour > 0 ? ` - ${upload.hour} hours late` : '';
+    return {
+      participant: participant({who, lab: uploads[0]!.lab}),
+      student: hidesNames ? undefined : {name, email: `${id}@school.example`},
+      status: upload === undefined ? 'No submission' : `Submitted for grading${lateness}`,
+      submittedAt: upload && timeOf(upload),
+    };
+  }), 'UTC');
 }

@@ -2,11 +2,13 @@
  * Small models of the three importers: Canvas's, Moodle's for a CSV, and Moodle's for a worksheet.
  *
  * They follow the platforms' public source: gradebook_importer.rb and abstract_assignment.rb in
- * Canvas, and grade/import/csv and mod/assign/feedback/offline in Moodle.
+ * Canvas, and grade/import/csv and mod/assign/feedback/offline in Moodle. Moodle's also follow what
+ * a real site did, which moodle-4.5.6/README.md tells.
  * Read next: trial-uploads.ts.
  */
 import {parse} from 'csv-parse/sync';
-import {emailOf, idOf, NAMES} from './trial-course';
+import {isOutdated, writeWorksheet} from './moodle-worksheet';
+import {emailOf, handedInOn, idOf, NAMES} from './trial-course';
 
 /** These are the titles in totals.csv, without their remarks. */
 export const COLUMNS = ['lab 1', 'lab 2', 'midterm', 'quiz', 'total'] as const;
@@ -25,6 +27,22 @@ export interface Mark {
   readonly at: number;
 }
 
+/** A student's newest attempt at an assignment in Moodle. */
+interface Attempt {
+  count: number;
+  status: string;
+  changedAt?: Date | undefined;
+  isOverridden: boolean;
+  /** The worksheet shows this mark while the gradebook has another. */
+  ownMark?: Mark | undefined;
+}
+
+const NO_MARK: Mark = {text: '', at: 0};
+const MAXIMUM = 10;
+/** Moodle writes times in the teacher's zone, and reads them in the site's. */
+const TEACHER_ZONE = 'Europe/Berlin';
+const SITE_ZONE = 'Europe/Helsinki';
+
 type Line = Readonly<Record<string, string>>;
 
 export function readLines(text: string): readonly Line[] {
@@ -38,11 +56,16 @@ export function findTitle(line: Line, column: Column): string | undefined {
 export class Platform {
   /** These students share their marks in the labs, as a group without individual grades does. */
   group: readonly number[] = [];
+  /** Moodle leaves these students out of worksheets, but takes their rows of moodle.csv. */
+  readonly suspended = new Set<number>();
+  /** If true, Moodle reopens a student's attempt whenever a worksheet changes her grade. */
+  grantsAttempts = false;
   clock = 0;
+  private readonly attempts = new Map<string, Attempt>();
   private readonly marks = new Map<string, Mark>();
 
   read(who: number, column: Column): Mark {
-    return this.marks.get(`${who} ${column}`) ?? {text: '', at: 0};
+    return this.marks.get(`${who} ${column}`) ?? NO_MARK;
   }
 
   /** An excuse is for one student. Anything else reaches each partner who is not excused. */
@@ -79,41 +102,90 @@ export class Platform {
     }
   }
 
+  /** Moodle refuses the whole file for one bad cell. Each cell that it takes is an override. */
   importMoodleCsv(text: string): void {
-    for (const line of readLines(text)) {
-      const who = [...NAMES.keys()].find(student => emailOf(student) === line['Email address'])!;
-      for (const column of COLUMNS) {
+    const cells = readLines(text).flatMap(line => {
+      const who = [...NAMES.keys()].find(student => emailOf(student) === line['Email address']);
+      if (who === undefined) throw new Error(`Moodle does not know "${line['Email address']}"`);
+      return COLUMNS.flatMap(column => {
         const cell = line[findTitle(line, column) ?? '']?.replace(/^-$/, '');
-        if (cell === undefined) continue;
-        if (Number.isNaN(Number(cell))) throw new Error(`Moodle refuses a file with "${cell}"`);
-        this.enter(who, column, {text: normalize(cell)});
-      }
+        if (cell === undefined) return [];
+        if (Number(cell) <= (column === 'total' ? 4 : 1) * MAXIMUM) return {who, column, cell};
+        throw new Error(`Moodle refuses a file with "${cell}"`);
+      });
+    });
+    for (const {who, column, cell} of cells) {
+      const attempt = this.attemptOf(who, column);
+      attempt.ownMark ??= this.read(who, column);
+      attempt.isOverridden = true;
+      this.enter(who, column, {text: normalize(cell)});
     }
   }
 
-  exportWorksheet(lab: number): string {
-    const rows = NAMES.map((name, who) => {
-      const mark = this.read(who, `lab ${lab}` as Column);
-      const participant = `Participant ${100 * lab + who}`;
-      return [participant, name, emailOf(who), formatMark(mark), '10.00', mark.at];
-    });
-    return ['Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (grade)', ...rows]
-      .join('\n');
+  /** The new attempt has no grade, but the gradebook keeps the old one. */
+  reopen(who: number, lab: number): void {
+    const attempt = this.attemptOf(who, `lab ${lab}` as Column);
+    Object.assign(attempt, {status: 'Reopened', changedAt: timeOf(++this.clock), ownMark: NO_MARK});
+    attempt.count++;
   }
 
-  /** Returns the students whose rows Moodle skips, because they were graded since the download. */
+  countAttempts(who: number, lab: number): number {
+    return this.attemptOf(who, `lab ${lab}` as Column).count;
+  }
+
+  handIn(who: number, lab: number): void {
+    const attempt = this.attemptOf(who, `lab ${lab}` as Column);
+    Object.assign(attempt, {status: 'Submitted for grading', changedAt: new Date(handedInOn(0))});
+  }
+
+  exportWorksheet(lab: number): string {
+    const column = `lab ${lab}` as Column;
+    const rows = [...NAMES.keys()].filter(who => !this.suspended.has(who)).map(who => {
+      const {status, changedAt, isOverridden, ownMark: mark = this.read(who, column)} =
+        this.attemptOf(who, column);
+      return {
+        participant: 100 * lab + who, student: {name: NAMES[who]!, email: emailOf(who)},
+        status, submittedAt: changedAt,
+        grade: formatMark(mark), isLocked: isOverridden, gradedAt: timeOf(mark.at),
+      };
+    });
+    return writeWorksheet(rows, TEACHER_ZONE, MAXIMUM);
+  }
+
+  /** Returns the students whose rows Moodle skips, because their time is before the last grade. */
   importWorksheet(lab: number, text: string): readonly number[] {
     const column = `lab ${lab}` as Column;
     const outdated: number[] = [];
     for (const line of readLines(text).filter(({Grade}) => Grade)) {
-      const who = Number(line['Identifier']!.split(' ')[1]) - 100 * lab;
-      const old = this.read(who, column);
-      const points = String(Number(line['Grade']) || 0);
-      if (old.at > Number(line['Last modified (grade)'])) outdated.push(who);
-      else if (points !== old.text) this.enter(who, column, {text: points});
+      const {Identifier: identifier = '', 'Last modified (grade)': time} = line;
+      if (time === undefined) throw new Error('Moodle refuses a worksheet without its times');
+      const who = Number(identifier.split(' ')[1]) - 100 * lab;
+      const attempt = this.attemptOf(who, column);
+      const old = attempt.ownMark ?? this.read(who, column);
+      const points = Number(line['Grade']) || 0;
+      const isRefused = this.suspended.has(who) || attempt.isOverridden || points > MAXIMUM;
+      if (old.at > 0 && isOutdated(time, timeOf(old.at)!, SITE_ZONE)) outdated.push(who);
+      else if (!isRefused && points >= 0 && String(points) !== old.text) {
+        this.enter(who, column, {text: String(points)});
+        attempt.ownMark = undefined;
+        if (this.grantsAttempts) this.reopen(who, lab);
+      }
     }
     return outdated;
   }
+
+  private attemptOf(who: number, column: Column): Attempt {
+    const key = `${who} ${column}`;
+    const attempt =
+      this.attempts.get(key) ?? {count: 1, status: 'No submission', isOverridden: false};
+    this.attempts.set(key, attempt);
+    return attempt;
+  }
+}
+
+/** Changes are two minutes apart, which is more than Moodle allows for the missing seconds. */
+function timeOf(clock: number): Date | undefined {
+  return clock === 0 ? undefined : new Date(Date.parse('2020-12-01T09:00:30Z') + clock * 120_000);
 }
 
 function formatMark({text}: Mark): string {

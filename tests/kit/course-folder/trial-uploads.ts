@@ -111,12 +111,15 @@ export class UploadStaff {
     return printedBy(() => confirmItems(this.trial.open(), [...codes]));
   }
 
-  /** Returns the students whose rows the platform has skipped. */
+  /** Returns the students whose rows the platform has skipped, and graded since the export. */
   upload(lab: number): readonly number[] {
     const name = {'moodle.csv': 'moodle', 'worksheet': 'moodle-worksheet'}[this.route as string];
     const text = this.trial.read(`results/${name ?? 'canvas'}.csv`);
     this.diary.push(`upload\n${text}`);
-    if (this.route === 'worksheet') return this.platform.importWorksheet(lab, text);
+    if (this.route === 'worksheet') {
+      return this.platform.importWorksheet(lab, text)
+        .filter(who => this.platform.read(who, `lab ${lab}` as Column).at > this.exportedAt);
+    }
     if (this.isOnCanvas) this.platform.importCanvas(text);
     else this.platform.importMoodleCsv(text);
     return [];
@@ -152,6 +155,7 @@ export class UploadStaff {
     const download = `download ${this.diary.length}`;
     for (const student of new Set([who, 4])) {
       this.trial.handIn(`${download}/${idOf(student)}`, amount, {version: download + student});
+      this.platform.handIn(student, lab);
     }
     return this.trial.grade(lab, download);
   }
