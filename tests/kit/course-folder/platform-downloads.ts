@@ -38,6 +38,8 @@ export interface Platform {
   /** The download comes with this list of its students. */
   readonly list?: 'worksheet' | 'metadata';
   readonly fileNames?: string;
+  /** Moodle then calls no upload late, so the course has an item about each late one. */
+  readonly hasLaterDueDate?: true;
 }
 
 export const DUE = '2020-11-20T12:00:00Z';
@@ -77,7 +79,7 @@ function brightspace(title: string, order: (numbers: number[]) => number[]): Pla
   };
 }
 
-export const NAMED_MOODLE = moodle('Moodle');
+export const NAMED_MOODLE: Platform = {...moodle('Moodle'), hasLaterDueDate: true};
 
 export const PLATFORMS: readonly Platform[] = [
   {
@@ -164,10 +166,11 @@ function metadata(uploads: readonly Upload[]): string {
 `).join('');
 }
 
-function worksheet(uploads: readonly Upload[], {hidesNames}: Platform): string {
+function worksheet(uploads: readonly Upload[], {hidesNames, hasLaterDueDate}: Platform): string {
   return writeWorksheet(CLASS.map(({name, id}, who) => {
     const upload = uploads.find(own => own.who === who);
-    const lateness = upload !== undefined && upload.hour > 0 ? ` - ${upload.hour} hours late` : '';
+    const lateness = upload && upload.hour > 0 && !hasLaterDueDate
+      ? ` - ${upload.hour} hours late` : '';
     return {
       participant: participant({who, lab: uploads[0]!.lab}),
       student: hidesNames ? undefined : {name, email: `${id}@school.example`},
