@@ -14,14 +14,17 @@ import {findMarkingMatters} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
+import {omitAdvised} from '../reports/canvas-labs';
 import type {AskedUploads, Matter, ReportedCourse} from '../reports/formats/report-maker';
 import {asHarmless, asRepeated, describeMatter, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
+import {makeGivenLines} from '../journal/given';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {changesIn, isRejudged, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPair, StudentPoints} from '../points/point-changes';
-import {writeReports} from '../reports/reports';
+import {findGradebook, writeReports} from '../reports/reports';
+import {retryWhileInUse} from '../reports/reports-lock';
 import {FEEDBACK_FILE, readUploadNote} from '../reports/upload-note';
 import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
@@ -36,7 +39,7 @@ import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
 import {findRulesMatters} from './rules-matters';
-import {adviseInCourse} from './upload-advice';
+import {adviseInCourse, saysUpload} from './upload-advice';
 import {findUploadFiles} from './upload-files';
 
 /** @throws WrongUse */
@@ -196,6 +199,7 @@ export class CourseChange {
     this.reporting = {
       ...reporting ?? setUpReporting(reportingOptionsFor(course)),
       readLatest: () => this.journal.recordedGrades(),
+      recordGiven: lines => this.journal.recordGiven(lines),
     };
     this.journal = journal ?? new CourseJournal(course);
     this.takesUpRules = this.journal.findRulesChange() !== undefined || takesUpRules;
@@ -229,9 +233,9 @@ export class CourseChange {
 
   /** Writes all reports, and prints each grade that moved and then one last line. */
   finish(grades: ClassGrades, summary: string, scope?: Scope): void {
-    const {outFolder, makers, files, readLatest} = this.reporting;
+    const {outFolder, makers, files, readLatest, recordGiven} = this.reporting;
     const context = {...files, tell: () => undefined, warn: (line: string) => this.say(line)};
-    writeReports(grades, {outFolder, makers, context, readLatest});
+    writeReports(grades, {outFolder, makers, context, readLatest, recordGiven});
     this.tellMoves(grades, summary, {scope, listsFirstGrades: true});
   }
 
@@ -250,6 +254,7 @@ export class CourseChange {
     for (const note of naming(others, grades.others)) this.say(note);
     const pairs = pairStudents(this.before, pointsByStudent(grades));
     const upload = findUploadFiles(outFolder, outShown, latest, listMovedLabs(pairs, grades));
+    if (saysUpload(matters, upload)) this.recordAdvisedLabs(latest);
     const advice = adviseInCourse(matters, upload, outShown);
     const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
@@ -257,5 +262,14 @@ export class CourseChange {
 
   say(line: string): void {
     process.stdout.write(`${tidy(line, this.reporting.look)}\n`);
+  }
+
+  private recordAdvisedLabs({journal}: ClassGrades): void {
+    const {outFolder} = this.reporting;
+    const known = journal?.given ?? [];
+    const {unadvised = {}} = readUploadNote(outFolder).canvasLabs ?? {};
+    const lines = makeGivenLines({advised: omitAdvised(unadvised, known)}, known);
+    if (lines.length === 0 || findGradebook(outFolder) !== 'canvas.csv') return;
+    retryWhileInUse(() => this.journal.recordGiven(lines));
   }
 }

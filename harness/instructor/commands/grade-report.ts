@@ -175,10 +175,11 @@ function pathForCaller(file: string): string {
 function writeAll(
   classGrades: ClassGrades, reporting: Reporting, tell: (line: string) => void,
 ): string {
-  const {outFolder, outShown, makers, files, readLatest} = reporting;
+  const {outFolder, outShown, makers, files, readLatest, recordGiven} = reporting;
   const matters = files.course === undefined ? findMatters(classGrades, reporting) : [];
   const context = {...files, matters, tell};
-  const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context, readLatest});
+  const {counts, setAside} =
+    writeReports(classGrades, {outFolder, makers, context, readLatest, recordGiven});
   if (setAside.length > 0) {
     tell(`Not in these results: ${nameList(setAside)}. What an earlier run had of them is in ` +
       `${outShown}/${FORMER}/.`);

@@ -14,6 +14,7 @@ import type {
   CanvasColumn, CanvasGradebook, GradePart, MoodleWorksheet, ReportContext, ReportMaker,
 } from '../reports/formats/report-maker';
 import type {ClassGrades} from '../points/class-grades';
+import type {RecordGiven} from '../journal/given';
 import {keptFolderWithin, readKeptFiles} from '../journal/kept-files';
 import {CannotMerge, merge} from '../journal/merge';
 import {ALWAYS, REPORT_MAKERS} from '../reports/reports';
@@ -55,6 +56,7 @@ export interface Reporting {
     | 'course' | 'readFiles'>;
   /** Returns the grades in a course's journal, at the moment when its reports are written. */
   readonly readLatest?: () => ClassGrades | undefined;
+  readonly recordGiven?: RecordGiven;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }

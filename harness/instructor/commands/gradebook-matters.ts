@@ -8,13 +8,11 @@
 import type {ClassGrades} from '../points/class-grades';
 import {isSettled, toItem} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
-import {CanvasLabs} from '../reports/canvas-labs';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
 import {confirmationsOf, IN_TEXT, listingMatter} from '../reports/matters';
-import {ownReports} from '../reports/report-files';
 import {ReportMemory} from '../reports/report-memory';
 import {findUploadCode} from '../reports/upload-code';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
@@ -77,11 +75,11 @@ function tryUploads(
   const tell = (text: string, gist?: MatterGist): void => {
     if (gist !== undefined) matters.push({text, ...gist});
   };
+  const memory = new ReportMemory(outFolder, classGrades, files);
   const context: ReportContext = {
     ...files, ...findUploads(classGrades, askedLabs), ...confirmationsOf(classGrades),
-    policy, kit, tell, memory: new ReportMemory(ownReports(outFolder)),
+    policy, kit, tell, memory, canvasLabs: memory.canvasLabs,
     canvasWork: findCanvasWork(classGrades),
-    canvasLabs: new CanvasLabs(readUploadNote(outFolder).canvasLabs, files.labsRequest),
   };
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);

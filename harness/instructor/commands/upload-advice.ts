@@ -9,13 +9,18 @@ import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {countDoubts, listDoubts} from '../reports/matters';
 import type {UploadFiles} from './upload-files';
 
+export function saysUpload(matters: readonly Matter[], upload: UploadFiles | undefined): boolean {
+  if (upload === undefined || upload.instead !== undefined) return false;
+  return listDoubts(matters, upload.labs).length === 0;
+}
+
 export function adviseInCourse(
   matters: readonly Matter[], upload: UploadFiles | undefined, outShown: string,
 ): string {
   const doubts = listDoubts(matters, upload?.labs);
   const check = `${countDoubts(doubts)}. Check course status`;
   if (upload !== undefined && upload.instead === undefined) {
-    return `${doubts.length === 0 ? 'Upload' : `${check} before you upload`} ${upload.shown}`;
+    return `${saysUpload(matters, upload) ? 'Upload' : `${check} before you upload`} ${upload.shown}`;
   }
   const next = upload?.instead ?? `See ${outShown}/${TOTALS_FILE}`;
   return doubts.length === 0 ? next : `${check}. ${next}`;

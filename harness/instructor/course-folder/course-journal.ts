@@ -18,9 +18,10 @@ import type {Grade} from '../points/grade';
 import type {Row} from '../people/people';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {RulesChange} from '../journal/former-rules';
+import type {GivenLine} from '../journal/given';
 import {HandIns} from '../journal/hand-ins';
 import {Journal, journalFile, lockResults} from '../journal/journal';
-import type {PeopleLine, RunLine} from '../journal/journal';
+import type {JournalLine, PeopleLine, RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
@@ -138,14 +139,20 @@ export class CourseJournal {
       const lines =
         [...state.listUpgrades(), ...lists, act, list].filter(line => line !== undefined);
       if (lines.length === 0) return;
-      const journal = new Journal(this.file, state.wholeBytes);
-      try {
-        journal.appendAll(lines);
-      } finally {
-        journal.close();
-      }
+      this.append(lines);
       this.unrecorded = {rulesChange: undefined};
       if (act !== undefined && lines.length === 1) this.noteAct(state, act);
+    });
+  }
+
+  /** These lines change no grade, so nothing is read again. @throws CannotWrite, FolderInUse */
+  recordGiven(lines: readonly GivenLine[]): void {
+    this.whileLocked(() => {
+      const state = this.read();
+      this.append(lines);
+      state.handIns.given.push(...lines);
+      this.state = {...state, stamp: this.stamp(), wholeBytes: fs.statSync(this.file).size};
+      if (this.reunitedStamp === state.stamp) this.reunitedStamp = this.state.stamp;
     });
   }
 
@@ -187,6 +194,15 @@ export class CourseJournal {
       if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
     });
     return lists.length > 0 && !isRecorded(withoutForgotten(this.course, this.read()), lists);
+  }
+
+  private append(lines: readonly JournalLine[]): void {
+    const journal = new Journal(this.file, this.read().wholeBytes);
+    try {
+      journal.appendAll(lines);
+    } finally {
+      journal.close();
+    }
   }
 
   private listEdits(): readonly RunLine[] {

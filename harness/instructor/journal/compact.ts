@@ -106,6 +106,7 @@ export function* linesThatStand(
     run: runs.map(withoutTimes).map(withoutStamps),
     people: Array.from(listsBeside(runs, handIns), withoutStamps),
     doubt: handIns.doubts.filter(line => !isUndone(line)).map(withoutStamps),
+    given: [...new Map(handIns.given.map(line => [JSON.stringify(line), line])).values()],
   };
   yield* Object.values(linesByKind).flat();
   for (const handIn of kept) yield withoutStamps(lineOf(handIn, newest.has(handIn.position)));

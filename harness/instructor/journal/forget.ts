@@ -23,6 +23,8 @@ import type {DoubtLine} from './doubts';
 import {findStudent} from '../people/find-student';
 import {actWithout, ForgottenStudent} from '../people/forgotten-student';
 import {withoutMovesOf} from './former-rules';
+import {givenWithout} from './given';
+import type {GivenLine} from './given';
 import {HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {lockResults} from './journal';
@@ -40,6 +42,7 @@ import {clearReports, removeTraces} from '../reports/reports';
 import {isTellingName, withoutTellingTeams} from '../people/team-names';
 import {Tombstone} from '../people/tombstone';
 import {appendAct} from './undo';
+import {listGivenUpgrades} from './upgrade';
 
 /** Also removes all reports and known verdicts. @throws WrongUse, CannotWrite, FolderInUse */
 export function forgetInResults(file: string, word: string): ForgottenStudent {
@@ -50,6 +53,7 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     const handIns = new HandIns();
     handIns.read(file);
     const grades = wholeClassGrades(handIns);
+    handIns.given.push(...listGivenUpgrades(folder, handIns.given, grades));
     const {person, label} = findStudent(grades.people, word);
     const student = new ForgottenStudent(person, grades.people);
     const others = pointsByStudent(grades).filter(one => one.label !== label);
@@ -157,9 +161,18 @@ class Rewrite {
       case 'act': return this.act(line);
       case 'found': case 'seen': return [line];
       case 'doubt': return [this.doubt(line, kept)];
+      case 'given': return [this.given(line)];
       case 'people': return [{...line, members: this.members(line)}];
       case 'run': return [this.run({...line, members: this.members(line)})];
     }
+  }
+
+  /** An older kit's hashes do not say whose they are, so they all go. */
+  private given({formerHashes: _all, ...line}: GivenLine): GivenLine {
+    const {student, people} = this;
+    return givenWithout(line, who =>
+      people.find(who).includes(student.person) || student.isMentionedIn(who.submission) ||
+      this.droppedPseudonyms.has(who.submission));
   }
 
   private members(line: RunLine | PeopleLine): readonly Member[] {

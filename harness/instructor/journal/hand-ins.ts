@@ -19,6 +19,7 @@ import type {ActLine, NumberedAct} from './acts';
 import {CommonValues} from './common-values';
 import type {DoubtLine} from './doubts';
 import type {FailureFile} from './failure-files';
+import type {GivenLine} from './given';
 import type {
   FoundLine, JournalLine, PeopleLine, RunLine, SeenLine, Stated,
 } from './journal';
@@ -109,6 +110,8 @@ export class HandIns {
   /** Acts that are not undone, in the order in which they were read. */
   readonly acts: ActLine[] = [];
   readonly doubts: DoubtLine[] = [];
+  /** Copies share this list, so a line that is added later reaches all their grades. */
+  given: GivenLine[] = [];
   /** The numbers of the lines that could not be read. */
   readonly damaged: number[] = [];
   /** The folder of the first journal: runs of others say so. */
@@ -147,6 +150,7 @@ export class HandIns {
     copy.runs.push(...this.runs);
     copy.lists.push(...this.lists);
     copy.doubts.push(...this.doubts);
+    copy.given = this.given;
     copy.damaged.push(...this.damaged);
     copy.acts.push(...this.acts, act);
     copy.allActs.push(...this.allActs, act);
@@ -193,6 +197,7 @@ export class HandIns {
       if (line.kind === 'people') this.lists.push(line);
       else if (line.kind === 'act') this.acts.push(line);
       else if (line.kind === 'doubt') this.doubts.push(line);
+      else if (line.kind === 'given') this.given.push(line);
       else if (line.kind !== 'run') this.add(line, {place, text}, former);
       else {
         this.runs.push(line);
@@ -319,6 +324,7 @@ function lineKey(line: JournalLine): string {
     }
     case 'act': return line.id;
     case 'doubt': return JSON.stringify([kind, at, line.finding]);
+    case 'given': return crypto.hash('sha256', JSON.stringify(line));
     case 'people': return JSON.stringify([kind, at, line.isCorrection, line.members]);
     case 'found': case 'seen': {
       const {digest, labs} = line.kind === 'found' ? line.found : line;

@@ -45,7 +45,7 @@ export class NewerResults extends Error {
 }
 
 const KINDS: Readonly<Record<JournalLine['kind'], true>> =
-  {run: true, found: true, seen: true, people: true, act: true, doubt: true};
+  {run: true, found: true, seen: true, people: true, act: true, doubt: true, given: true};
 const NEWLINE = 0x0a;
 const CHUNK_BYTES = 4 * 1024 * 1024;
 

@@ -100,7 +100,7 @@ function appendMissing(file: string, gathering: Gathering): void {
       known.read(source, {filter, onNew: read => {
         const line = withTrueOrigin(read, gathering);
         if (line.kind === 'found') bringFailures(source, file, line.failures);
-        lines.push(act === undefined ? line : {...line, merge: act.id});
+        lines.push(act === undefined || line.kind === 'given' ? line : {...line, merge: act.id});
         if (lines.length >= LINES_AT_ONCE || hasLongTexts(line)) write();
       }});
       // An earlier merge may have had the journal without its failures/.

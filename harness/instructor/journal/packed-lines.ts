@@ -13,6 +13,7 @@ import {withoutText} from '../grader/found';
 import type {LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
 import {compressJson, decompressJson} from './compression';
 import {keepFailures} from './failure-files';
+import type {GivenEntry, GivenLine} from './given';
 import type {FoundLine, JournalLine, Member, PeopleLine, RunLine} from './journal';
 import {listTests, testsLineText} from './test-lists';
 import {fenced} from './rules-fence';
@@ -34,7 +35,11 @@ type PackedFound = Packed<FoundLine, 'found'> & {
   readonly tests: readonly string[];
 };
 
-export type PackedLine = PackedFound | Packed<RunLine, 'members'> | Packed<PeopleLine, 'members'>;
+/** It keeps its schema, so that older kits refuse it. */
+type PackedGiven = Omit<GivenLine, 'students'> & {readonly packed: string};
+
+export type PackedLine =
+  PackedFound | Packed<RunLine, 'members'> | Packed<PeopleLine, 'members'> | PackedGiven;
 
 type Result = Omit<ScenarioFound, keyof ListedTest>;
 
@@ -86,6 +91,10 @@ export class LinePacker {
 }
 
 export function withPackedMembers(line: JournalLine): JournalLine | PackedLine {
+  if (line.kind === 'given') {
+    const {students = [], ...rest} = line;
+    return students.length <= PLAIN_MEMBERS_MAX ? line : {...rest, packed: compressJson(students)};
+  }
   if (line.kind !== 'run' && line.kind !== 'people') return line;
   if (line.members.length <= PLAIN_MEMBERS_MAX) return line;
   const {members, ...rest} = line;
@@ -93,13 +102,17 @@ export function withPackedMembers(line: JournalLine): JournalLine | PackedLine {
   return {...rest, schema: 7, unpackedSchema: line.schema, packed} as PackedLine;
 }
 
-export function isPacked(line: {readonly schema?: number}): line is PackedLine {
-  return line.schema === 7 && 'packed' in line;
+export function isPacked(line: JournalLine | PackedLine): line is PackedLine {
+  return (line.schema === 7 || line.kind === 'given') && 'packed' in line;
 }
 
 /** @throws Error if the line is damaged, or a list of its tests is missing. */
 export function unpackLine(line: PackedLine, lists: TestLists): JournalLine {
   if (line.kind === 'found') return unpackFound(line, lists);
+  if (line.kind === 'given') {
+    const {packed, ...rest} = line;
+    return {...rest, students: decompressJson(packed) as readonly GivenEntry[]};
+  }
   const {unpackedSchema, packed, ...rest} = line;
   const members = decompressJson(packed) as readonly Member[];
   return {...rest, schema: unpackedSchema, members} as RunLine | PeopleLine;

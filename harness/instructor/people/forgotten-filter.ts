@@ -18,6 +18,7 @@ import {studentBy} from './identity-keys';
 import {withoutTellingNotes} from '../journal/doubts';
 import type {DoubtLine} from '../journal/doubts';
 import {withoutMovesOf} from '../journal/former-rules';
+import {givenWithout} from '../journal/given';
 import type {FoundLine, JournalLine, Member, RunLine, SeenLine} from '../journal/journal';
 import {lineHash, readActLines, readLines} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
@@ -111,6 +112,8 @@ export class ForgottenFilter {
     switch (line.kind) {
       case 'act': return this.filterAct(line);
       case 'doubt': return this.filterDoubt(line);
+      case 'given': return givenWithout(line, who =>
+        this.students.some(student => student.is(who.student ?? {}, who.submission)));
       case 'people': return {...line, members: this.filterMembers(line.members)};
       case 'run': {
         const policy = withPolicyEdit(line, whole => this.filterPolicy(whole));

@@ -15,6 +15,7 @@ import {fileNamesOf} from './html/file-names';
 import {FORMER, OwnFiles} from './own-files';
 import {readRange} from './whole-files';
 
+/** Kits before 0.12.0 wrote this file, and journal/upgrade.ts takes it over. */
 export const MEMORY_FILE = 'memory.bin';
 export const MOVED_POINTS = 'moved-points.csv';
 /** Git ignores its ending. */

@@ -1,63 +1,139 @@
 /**
- * The marks that the reports have put into gradebooks so far.
+ * The marks that the reports have put into gradebooks so far, as the journal has them.
  *
- * Promises: no grade depends on them. Without them, an upload names a mark and does not clear it.
- * Read next: reports.ts; ./formats/upload.ts.
+ * Promises: it writes nothing itself. A mark that the journal has makes no new line.
+ * Read next: journal/given.ts; reports.ts, which records the lines; ./formats/upload.ts.
  */
 import crypto from 'node:crypto';
-import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
+import {makeGivenLines, readGivenLines, sortGiven} from '../journal/given';
+import type {GivenEntry, GivenLine} from '../journal/given';
 import {journalFile} from '../journal/journal';
+import {listGivenUpgrades} from '../journal/upgrade';
+import {referToPerson} from '../people/find-student';
 import {ForgottenFilter} from '../people/forgotten-filter';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
 import type {Student} from '../points/grade';
-import type {GivenMarks} from './formats/report-maker';
-import type {OwnFiles} from './own-files';
-import {MEMORY_FILE} from './report-files';
+import {CanvasLabs} from './canvas-labs';
+import type {GivenMarks, MarkOwner, ReportContext} from './formats/report-maker';
+
+type Imported = NonNullable<GivenEntry['imported']>;
+
+interface NewEntry extends GivenEntry {
+  readonly marks: string[];
+  imported?: Imported;
+}
 
 export class ReportMemory implements GivenMarks {
-  private readonly marks: Set<string>;
-  private readonly file: string;
-  private readonly saved: string;
+  readonly canvasLabs: CanvasLabs;
+  private readonly lines: GivenLine[];
+  private readonly upgrades: GivenLine[];
+  private readonly given: Set<string>;
+  private readonly formerHashes: ReadonlySet<string>;
+  private readonly newEntries = new Map<Person | readonly Person[], NewEntry>();
+  private readonly newColumns: string[] = [];
   private forgotten: ForgottenFilter | undefined;
 
-  constructor(private readonly own: OwnFiles) {
-    this.file = own.placeOf(MEMORY_FILE);
-    this.saved = String(readCacheFile(this.file) ?? '[]');
-    this.marks = new Set(JSON.parse(this.saved) as string[]);
+  constructor(
+    private readonly outFolder: string, private readonly grades: ClassGrades,
+    {course, labsRequest}: Pick<ReportContext, 'course' | 'labsRequest'>,
+  ) {
+    // The grades of a merge may come from the journals of other folders alone.
+    const stored =
+      course === undefined ? readGivenLines(journalFile(outFolder)) : grades.journal?.given ?? [];
+    this.upgrades = [...listGivenUpgrades(outFolder, stored, grades)];
+    this.lines = [...sortGiven([...stored, ...this.upgrades])];
+    this.given = new Set(this.lines.flatMap(({students = [], columns = []}) =>
+      [...columns, ...students.flatMap(listKeys)]));
+    this.formerHashes = new Set(this.lines.flatMap(({formerHashes = []}) => formerHashes));
+    const changedAt = [...grades.acts, grades.run].map(({at = ''}) => at).sort().at(-1)!;
+    this.canvasLabs = new CanvasLabs(this.lines, labsRequest, changedAt);
   }
 
-  hasGiven(mark: string): boolean {
-    return this.marks.has(markDigest(mark));
+  hasGiven(mark: string, owner?: MarkOwner): boolean {
+    if (this.given.has(mark)) return true;
+    if (this.formerHashes.size === 0 || !this.formerHashes.has(hashMark(mark))) return false;
+    // With its student, the mark outlasts the forgetting of another one.
+    if (owner !== undefined) this.noteMark(mark, owner);
+    return true;
   }
 
-  noteGiven(mark: string): void {
-    this.marks.add(markDigest(mark));
+  noteMark(mark: string, owner: MarkOwner): void {
+    if (this.isNew(mark)) this.findEntry(owner).marks.push(mark);
   }
 
+  noteColumn(column: string): void {
+    if (this.isNew(column)) this.newColumns.push(column);
+  }
+
+  noteImported(owner: MarkOwner): void {
+    const {email, id} = owner.student;
+    const imported = {...email !== undefined && {email}, ...id !== undefined && {id}};
+    if (this.isNew(keyOfRow(imported))) this.findEntry(owner).imported = imported;
+  }
+
+  /** A row replaces the earlier ones that have its e-mail or its id. */
   listImported(): readonly Student[] {
-    return [...this.marks].filter(isImportedRow).map(row => JSON.parse(row) as Student);
-  }
-
-  setImported(students: readonly Student[]): void {
-    for (const row of [...this.marks].filter(isImportedRow)) this.marks.delete(row);
-    for (const {email, id} of students) this.marks.add(JSON.stringify({email, id}));
+    const seen = new Set<string>();
+    const rows = this.lines.toReversed().flatMap(({students = []}) => {
+      const ofLine = students.flatMap(({imported}) => imported ?? []);
+      const newest = ofLine.filter(row => !listImportKeys(row).some(key => seen.has(key)));
+      for (const key of ofLine.flatMap(listImportKeys)) seen.add(key);
+      return newest;
+    });
+    return rows.toSorted((a, b) => (keyOfRow(a) < keyOfRow(b) ? -1 : 1));
   }
 
   isForgotten(student: Student): boolean {
-    this.forgotten ??= new ForgottenFilter([journalFile(this.own.folder)]);
+    this.forgotten ??= new ForgottenFilter([journalFile(this.outFolder)]);
     return this.forgotten.filterList([{name: '', student}]).length === 0;
   }
 
-  save(): void {
-    const text = JSON.stringify([...this.marks]);
-    if (text !== this.saved) this.own.writeBy(MEMORY_FILE, () => writeCacheFile(this.file, text));
+  /** Returns the lines that the journal lacks. The caller records them. */
+  takeLines(): readonly GivenLine[] {
+    const given = {
+      students: [...this.newEntries.values()], columns: this.newColumns.splice(0),
+      ...this.canvasLabs.takeNews(),
+    };
+    this.newEntries.clear();
+    const lines = makeGivenLines(given, [...this.lines, ...this.grades.acts, this.grades.run]);
+    this.lines.push(...lines);
+    return [...this.upgrades.splice(0), ...lines];
+  }
+
+  private isNew(key: string): boolean {
+    if (this.given.has(key)) return false;
+    this.given.add(key);
+    return true;
+  }
+
+  private findEntry({grade, student, lab}: MarkOwner): NewEntry {
+    const {people} = this.grades;
+    const members = this.grades.rowOf(grade)?.people ?? [];
+    const named = members.length > 1 ? people.find({student, submission: ''}) : members;
+    const person = members.find(member => named.includes(member));
+    const entry = this.newEntries.get(person ?? members) ?? {
+      who: (person ? [person] : members).map(member => referToPerson(member, people, lab)),
+      marks: [],
+    };
+    this.newEntries.set(person ?? members, entry);
+    return entry;
   }
 }
 
-/** A row of moodle.csv is kept as JSON, because an item may have to name its student. */
-function isImportedRow(entry: string): boolean {
-  return entry.startsWith('{');
+/** Moodle finds a row's student by her e-mail or by her id. */
+export function listImportKeys({email, id}: Student): readonly string[] {
+  return [email?.toLowerCase(), id].filter(key => key !== undefined);
 }
 
-function markDigest(mark: string): string {
-  return crypto.createHash('sha256').update(mark).digest('base64').slice(0, 8);
+function listKeys({marks = [], imported}: GivenEntry): readonly string[] {
+  return imported === undefined ? marks : [...marks, keyOfRow(imported)];
+}
+
+function keyOfRow({email, id}: Imported): string {
+  return JSON.stringify([email, id]);
+}
+
+function hashMark(mark: string): string {
+  return crypto.hash('sha256', mark, 'base64').slice(0, 8);
 }

@@ -11,10 +11,23 @@ const PAUSE_MS = 100;
 /** The reports of a thousand students can take minutes. */
 const TRIES_MAX = 6_000;
 const TRIES_UNTOLD = 20;
+const JOURNAL_TRIES_MAX = 100;
 
 /** Returns the function that ends the lock. @throws FolderInUse */
 export function lockReports(outFolder: string): () => void {
   return lockFolder(outFolder, 'lock-reports');
+}
+
+/** Another command locks the journal only for a moment, unless it grades. @throws FolderInUse */
+export function retryWhileInUse(work: () => void): void {
+  for (let tries = 1; ; tries++) {
+    try {
+      return work();
+    } catch (error) {
+      if (!(error instanceof FolderInUse) || tries === JOURNAL_TRIES_MAX) throw error;
+      pause();
+    }
+  }
 }
 
 /** @throws FolderInUse after ten minutes */
@@ -27,7 +40,11 @@ export function waitForReportsLock(outFolder: string, tell: (line: string) => vo
       if (!(error instanceof FolderInUse)) return () => undefined;
       if (tries === TRIES_MAX) throw error;
       if (tries === TRIES_UNTOLD) tell(`Waiting to write the reports: ${error.message}`);
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS);
+      pause();
     }
   }
+}
+
+function pause(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS);
 }

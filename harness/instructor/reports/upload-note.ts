@@ -2,7 +2,8 @@
  * Notes which labs canvas.csv, the worksheet and feedback.zip in a course's results are for.
  *
  * The note also has the worksheet's warnings, because the kit does not keep Moodle's export.
- * Promises: no grade depends on it. A file that has left the results has no entry when it is read.
+ * Promises: no grade and no later gradebook depends on it. A file that has left the results has no
+ * entry when it is read.
  * Read next: reports.ts, which writes it; commands/upload-files.ts.
  */
 import fs from 'node:fs';
@@ -29,7 +30,6 @@ export interface UploadNote {
   readonly [FEEDBACK_FILE]?: Pick<NotedFile, 'labs'> | undefined;
   /** These labs were named to `course report`. */
   readonly askedLabs?: readonly number[] | undefined;
-  /** This stays while the results have no canvas.csv, because it also tells of earlier files. */
   readonly canvasLabs?: LabsNote | undefined;
 }
 

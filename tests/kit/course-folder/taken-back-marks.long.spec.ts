@@ -2,8 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
-import {ownReports} from '../../../harness/instructor/reports/report-files';
-import {ReportMemory} from '../../../harness/instructor/reports/report-memory';
+import {readGivenLines} from '../../../harness/instructor/journal/given';
 import {Exports} from './agreeing-exports';
 import type {Column} from './platform-models';
 import {printedBy, tickOnEachLook} from './trial-course';
@@ -94,23 +93,6 @@ describe('after an upload,', () => {
       });
     }
 
-    it('keeps the kit\'s 0 if memory.bin is lost, and an item names it', async () => {
-      staff.exportAgain();
-      staff.loseMemory();
-      await upload('extend', CLEO);
-      expect(read(CLEO)).to.equal('0');
-      expect(staff.readStatus()).to.include(`${LEAVES}0.00 in lab 1 of Cleo Ash`);
-    });
-
-    it('loses a 0 that only the memory.bin of 0.10.0 shows', async () => {
-      staff.loseMemory();
-      const memory = new ReportMemory(ownReports(staff.trial.open().resultsFolder));
-      memory.noteGiven('Lab 1 (91) 4102 0');
-      memory.save();
-      await upload('extend', CLEO);
-      expect(read(CLEO)).to.equal('');
-    });
-
     it('may keep an excuse that staff have confirmed', async () => {
       staff.markOnPlatform(CLEO, 'lab 1', 'EX');
       staff.exportAgain();
@@ -124,11 +106,14 @@ describe('after an upload,', () => {
     const OMITS = 'canvas.csv (without the unchanged lab 1)';
     beforeEach(async () => {
       await begin('Canvas');
+      expect(await staff.confirmAll()).to.include(' Upload ');
       staff.markOnPlatform(ADA, 'lab 1', '7');
     });
 
     it('outlasts lab 2, with its marking and its confirmations', async () => {
       expect(await run('grade', ADA, 2)).to.include(OMITS);
+      staff.markOnPlatform(BEN, 'lab 2', 'EX');
+      staff.exportAgain();
       expect(await staff.confirmAll()).to.include(OMITS);
       expect(await run('adjust', ADA, 2)).to.include(OMITS);
       await upload('report', ADA, 2);
@@ -159,6 +144,7 @@ describe('after an upload,', () => {
 
   it('a lab is written again if a fresh export lacks its points', async () => {
     await begin('Canvas');
+    await staff.confirmAll();
     await run('grade', ADA, 2);
     staff.exportAgain();
     await upload('report', ADA, 1);
@@ -180,7 +166,7 @@ describe('after an upload,', () => {
 
   describe('a student who had a row in moodle.csv', () => {
     const listImported = (): string =>
-      JSON.stringify(new ReportMemory(ownReports(staff.trial.open().resultsFolder)).listImported());
+      JSON.stringify(readGivenLines(staff.trial.at('course/results/journal.jsonl')));
 
     beforeEach(async () => {
       staff = new UploadStaff('moodle.csv');

@@ -17,6 +17,7 @@ import {listTeamFiles} from '../../course-folder/course-teams';
 import {conflictedCopies} from '../../course-folder/sharing';
 import {authorIn} from '../../journal/acts';
 import type {ActLine} from '../../journal/acts';
+import type {GivenLine} from '../../journal/given';
 import {journalFile} from '../../journal/journal';
 import {wholeLinesIn} from '../../journal/journal-lines';
 import type {MarkingSource} from '../../marking/edits/marked-lab';
@@ -99,6 +100,18 @@ export class LiveCourse {
     } finally {
       unlock();
     }
+  }
+
+  /** The state stays, because no page shows these lines. @throws CannotWrite, FolderInUse */
+  recordGiven(lines: readonly GivenLine[]): void {
+    if (lines.length === 0) return;
+    const {stamps, state} = this.last!;
+    const {journal} = state;
+    journal.whileLocked(() => {
+      if (this.read() !== state) throw new FolderInUse('the course has just changed');
+      journal.recordGiven(lines);
+      this.last = {stamps: {...stamps, journal: stampFile(journal.file)}, state};
+    });
   }
 
   /** Saves share this lock with the thread that writes the reports. @throws FolderInUse */

@@ -12,6 +12,8 @@ import type {Worker} from 'node:worker_threads';
 import {FolderInUse} from '../../../system/folder-lock';
 import {startKitThread} from '../../../system/kit-thread';
 import {conflictedCopies} from '../../course-folder/sharing';
+import type {GivenLine} from '../../journal/given';
+import {listGivenUpgrades} from '../../journal/upgrade';
 import {holdUploads, releaseUploads} from '../../reports/held-uploads';
 import {areReportsBehind} from '../../reports/report-stamp';
 import type {CourseState, LiveCourse} from './live-course';
@@ -73,19 +75,26 @@ export class ResultsFollower {
     try {
       this.done.add(state);
       holdUploads(resultsFolder);
-      await this.writeInThread(folder);
-      if (this.live.read() === state) releaseUploads(resultsFolder);
+      // The thread removes an older kit's files.
+      const grades = state.journal.recordedGrades()!;
+      this.live.recordGiven(listGivenUpgrades(resultsFolder, grades.journal!.given, grades));
+      const given = await this.writeInThread(folder);
+      if (this.live.read() === state) {
+        this.live.recordGiven(given);
+        releaseUploads(resultsFolder);
+      }
       this.lastComplaint = '';
     } finally {
       unlock();
     }
   }
 
-  private async writeInThread(folder: string): Promise<void> {
+  private async writeInThread(folder: string): Promise<readonly GivenLine[]> {
     this.thread ??= startKitThread(path.join(__dirname, 'results-thread.ts'));
     this.thread.postMessage(folder);
     try {
-      await once(this.thread, 'message', {signal: this.stopped.signal});
+      const answer = await once(this.thread, 'message', {signal: this.stopped.signal});
+      return answer[0] as readonly GivenLine[];
     } catch (error) {
       // An error ends the thread.
       this.thread = undefined;

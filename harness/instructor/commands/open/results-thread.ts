@@ -7,6 +7,7 @@ import os from 'node:os';
 import {parentPort} from 'node:worker_threads';
 import {openCourse} from '../../course-folder/course';
 import {CourseJournal} from '../../course-folder/course-journal';
+import type {GivenLine, RecordGiven} from '../../journal/given';
 import {writeReportFiles} from '../../reports/reports';
 import {reportingOptionsFor} from '../course-reports';
 import {setUpReporting} from '../grade-reporting';
@@ -21,6 +22,10 @@ parentPort?.on('message', (folder: string) => {
   const {outFolder, makers, files} = setUpReporting(reportingOptionsFor(course));
   const grades = new CourseJournal(course).recordedGrades()!;
   // The class page lists the warnings.
-  writeReportFiles(grades, {outFolder, makers, context: {...files, tell: () => undefined}});
-  parentPort?.postMessage('written');
+  const context = {...files, tell: () => undefined};
+  // The main thread records these, so that its saves never meet a locked journal.
+  const given: GivenLine[] = [];
+  const recordGiven: RecordGiven = lines => void given.push(...lines);
+  writeReportFiles(grades, {outFolder, makers, context, recordGiven});
+  parentPort?.postMessage(given);
 });

@@ -19,6 +19,7 @@ import {worthOf} from '../../points/policy';
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {ClassRows, isAnonymous} from '../anonymous-view';
 import {IN_TEXT, summarizeItems} from '../matters';
+import {listImportKeys} from '../report-memory';
 import {decideCell} from './cells';
 import type {Decision} from './cells';
 import {labsOf} from './grades-csv';
@@ -94,12 +95,9 @@ export function lacksColumn(all: readonly Grade[], lab: number): boolean {
   return new ClassRows(all.filter(({isUnlisted}) => isUnlisted)).hidesNames(lab);
 }
 
-/** Moodle finds a row's student by her e-mail or by her id. */
 function matchAnyOf(students: readonly Student[]): (student: Student) => boolean {
-  const listKeys = ({email, id}: Student): readonly string[] =>
-    [email?.toLowerCase(), id].filter(key => key !== undefined);
-  const keys = new Set(students.flatMap(listKeys));
-  return student => listKeys(student).some(key => keys.has(key));
+  const keys = new Set(students.flatMap(listImportKeys));
+  return student => listImportKeys(student).some(key => keys.has(key));
 }
 
 /** A student who has left the class may still need her marks, so they are named and not cleared. */
@@ -107,12 +105,9 @@ function rememberRows(
   {imported, rows}: {readonly imported: readonly Student[]; readonly rows: readonly Row[]},
   grades: readonly Grade[], {memory, tell}: ReportContext,
 ): void {
-  const written = rows.map(({student}) => student);
-  const isWritten = matchAnyOf(written);
-  const earlier = imported.filter(student => !isWritten(student) && !memory?.isForgotten(student));
-  memory?.setImported([...earlier, ...written]);
+  for (const row of rows) memory?.noteImported(row);
   const isInClass = matchAnyOf(grades.flatMap(membersOf).filter(isKnown));
-  const left = earlier.filter(student => !isInClass(student)).map(({email, id}) =>
+  const left = imported.filter(student => !isInClass(student)).map(({email, id}) =>
     ({shown: `any uploaded mark of ${email ?? id}`, facts: [email ?? id]}));
   if (left.length === 0) return;
   tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left.map(({shown}) => shown))}`, {
@@ -183,7 +178,7 @@ function importTable(
       names;
     warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), kind: 'too high', remedy: IN_TEXT});
   }
-  for (const part of parts) memory?.noteGiven(keyOfPart(part));
+  for (const part of parts) memory?.noteColumn(keyOfPart(part));
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
     ...rows.map(row => [

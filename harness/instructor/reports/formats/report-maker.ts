@@ -90,14 +90,23 @@ export interface GroupUpload {
   readonly hasOutsider: boolean;
 }
 
+export interface MarkOwner {
+  readonly grade: Grade;
+  /** The grade's member, as the gradebook's row names her. */
+  readonly student: Student;
+  readonly lab?: number | undefined;
+}
+
 /** The marks that earlier gradebooks of these results had. */
 export interface GivenMarks {
-  hasGiven(mark: string): boolean;
-  noteGiven(mark: string): void;
+  /** Answers for a mark or a column. */
+  hasGiven(mark: string, owner?: MarkOwner): boolean;
+  noteMark(mark: string, owner: MarkOwner): void;
+  noteColumn(column: string): void;
   /** Lists the students who have had a row in moodle.csv. */
   listImported(): readonly Student[];
-  setImported(students: readonly Student[]): void;
-  /** A student who was forgotten in another clone may still have marks in this one's memory. */
+  noteImported(owner: MarkOwner): void;
+  /** An older kit's hashes may still have the marks of a student who was forgotten. */
   isForgotten(student: Student): boolean;
 }
 

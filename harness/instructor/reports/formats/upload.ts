@@ -15,7 +15,7 @@ import {decideCell, waitsInCell} from './cells';
 import type {Decision, Importer, KnownCell} from './cells';
 import {listed} from './match-students';
 import type {Matched, StudentRow} from './match-students';
-import type {GradePart, MatterGist, ReportContext} from './report-maker';
+import type {GradePart, MarkOwner, MatterGist, ReportContext} from './report-maker';
 
 export const EXCUSED = 'EX';
 export const LEAVES_MARKS = 'leaves marks on the platform that totals.csv does not have';
@@ -77,7 +77,7 @@ export class Upload {
     private readonly context: ReportContext,
   ) {}
 
-  decide(place: Pick<Cell, 'student' | 'grade' | 'column' | 'part'>): Cell {
+  decide(place: CellPlace): Cell {
     const mark = this.table.cell(place.student.row, place.column).trim();
     const known = {
       exported: this.classifyMark(place, mark),
@@ -95,9 +95,10 @@ export class Upload {
     if (hasOtherMark(cell)) {
       replaced.push(toItem(cell, `${mark} -> ${text} in ${partInWords(part)} of ${student.shown}`));
     }
-    if (text !== '') {
-      this.context.memory?.noteGiven(this.keyOfMark(cell, text));
-      this.context.memory?.noteGiven(this.keyOfAnyMark(cell));
+    const owner = findOwner(cell);
+    if (text !== '' && owner !== undefined) {
+      this.context.memory?.noteMark(this.keyOfMark(cell, text), owner);
+      this.context.memory?.noteMark(this.keyOfAnyMark(cell), owner);
     }
     this.table.set(student.row, column, text);
     this.partsByColumn.set(column, part);
@@ -176,7 +177,7 @@ export class Upload {
 
   private classifyMark(place: CellPlace, mark: string): KnownCell['exported'] {
     if (mark === '') return 'nothing';
-    if (this.context.memory?.hasGiven(this.keyOfMark(place, mark)) === true) return 'own mark';
+    if (this.hasGiven(place, this.keyOfMark(place, mark))) return 'own mark';
     return mark.toUpperCase() === EXCUSED ? 'foreign excuse' : 'foreign mark';
   }
 
@@ -184,7 +185,11 @@ export class Upload {
     const keys = [this.keyOfAnyMark(place)];
     // The memory of 0.10.0 has only the keys of values, and a 0 is what staff mostly take back.
     if (this.form.gradedAtColumn === undefined) keys.push(this.keyOfMark(place, '0'));
-    return keys.some(key => this.context.memory?.hasGiven(key));
+    return keys.some(key => this.hasGiven(place, key));
+  }
+
+  private hasGiven(place: CellPlace, key: string): boolean {
+    return this.context.memory?.hasGiven(key, findOwner(place)) === true;
   }
 
   private keyOfMark({student, column}: CellPlace, mark: string): string {
@@ -200,7 +205,11 @@ export class Upload {
   }
 }
 
-type CellPlace = Pick<Cell, 'student' | 'column'>;
+type CellPlace = Pick<Cell, 'student' | 'grade' | 'column' | 'part'>;
+
+function findOwner({grade, student: {student}, part: {lab}}: CellPlace): MarkOwner | undefined {
+  return grade && {grade, student, lab};
+}
 
 /** True if the kit has points for the cell, and somebody else has set other ones. */
 export function hasOtherMark({mark, known, decision}: Cell): boolean {

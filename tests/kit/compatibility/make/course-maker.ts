@@ -38,9 +38,9 @@ export class CourseMaker {
   }
 
   /** Keeps the course's own files and its journal, and removes the folder. */
-  async packInto(archive: string): Promise<void> {
+  async packInto(archive: string, more: readonly string[] = []): Promise<void> {
     for (const name of filesBelow(this.folder)) {
-      if (!KEPT.includes(name)) fs.rmSync(path.join(this.folder, name));
+      if (![...KEPT, ...more].includes(name)) fs.rmSync(path.join(this.folder, name));
     }
     fs.mkdirSync(path.dirname(archive), {recursive: true});
     await pack(this.folder, archive);

@@ -190,6 +190,6 @@ describe('a term', () => {
   it('leaves no report, of whatever format, to a later run that is not asked for it', () => {
     writeReports(standing, {outFolder: folder, makers: [], context: {tell: () => undefined}});
     expect(fs.readdirSync(folder))
-      .to.have.members(['.kit-files', 'former', 'journal.jsonl', 'memory.bin']);
+      .to.have.members(['.kit-files', 'former', 'journal.jsonl']);
   });
 });
