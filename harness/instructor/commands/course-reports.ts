@@ -14,12 +14,11 @@ import {findMarkingMatters} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
-import {omitAdvised} from '../reports/canvas-labs';
+import {makeAdviceLines} from '../reports/canvas-labs';
 import type {AskedUploads, Matter, ReportedCourse} from '../reports/formats/report-maker';
 import {asHarmless, asRepeated, describeMatter, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
-import {makeGivenLines} from '../journal/given';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {changesIn, isRejudged, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPair, StudentPoints} from '../points/point-changes';
@@ -264,11 +263,9 @@ export class CourseChange {
     process.stdout.write(`${tidy(line, this.reporting.look)}\n`);
   }
 
-  private recordAdvisedLabs({journal}: ClassGrades): void {
+  private recordAdvisedLabs(grades: ClassGrades): void {
     const {outFolder} = this.reporting;
-    const known = journal?.given ?? [];
-    const {unadvised = {}} = readUploadNote(outFolder).canvasLabs ?? {};
-    const lines = makeGivenLines({advised: omitAdvised(unadvised, known)}, known);
+    const lines = makeAdviceLines(readUploadNote(outFolder).canvasLabs ?? {}, grades);
     if (lines.length === 0 || findGradebook(outFolder) !== 'canvas.csv') return;
     retryWhileInUse(() => this.journal.recordGiven(lines));
   }

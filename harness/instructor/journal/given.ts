@@ -38,6 +38,8 @@ export interface Given {
   readonly advised?: Readonly<Record<number, AdvisedLab | null>>;
   /** From now on, canvas.csv always has these labs. */
   readonly asked?: readonly number[] | 'all';
+  /** True if `course report` has named them. */
+  readonly isReport?: true;
   /** Kits before 0.12.0 kept only hashes of marks and columns, which name no student. */
   readonly formerHashes?: readonly string[];
 }
@@ -58,7 +60,7 @@ export function makeGivenLines(
   given: Given, known: readonly {readonly at?: string | undefined}[],
 ): readonly GivenLine[] {
   const fields = Object.entries(given).filter(([name, value]) =>
-    value !== undefined && (name === 'asked' || Object.keys(value as object).length > 0));
+    name === 'asked' || value === true || Object.keys(value as object).length > 0);
   if (fields.length === 0) return [];
   const ms = known.reduce((most, {at = ''}) => Math.max(most, Date.parse(at) + 1 || 0), Date.now());
   const at = new Date(ms).toISOString();

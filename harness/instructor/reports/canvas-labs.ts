@@ -8,8 +8,9 @@
  * Read next: journal/given.ts; formats/canvas-column.ts; commands/course-reports.ts.
  */
 import crypto from 'node:crypto';
-import {sortGiven} from '../journal/given';
+import {makeGivenLines, sortGiven} from '../journal/given';
 import type {AdvisedLab, Given, GivenLine} from '../journal/given';
+import type {ClassGrades} from '../points/class-grades';
 
 /** A grading or a report makes a request. Other commands keep the labs of the last one. */
 export interface LabsRequest {
@@ -22,8 +23,8 @@ export interface LabsRequest {
 /** Describes the canvas.csv that is in the results now. */
 export interface LabsNote {
   readonly omitted: readonly number[];
-  /** These labs of the file count as advised once the kit says "Upload". */
-  readonly unadvised: Readonly<Record<number, AdvisedLab>>;
+  /** The journal gets these states of the file's labs once the kit says "Upload". */
+  readonly written: Readonly<Record<number, AdvisedLab>>;
 }
 
 export interface LabColumnState {
@@ -41,10 +42,10 @@ export class CanvasLabs {
   private readonly changes = new Map<number, AdvisedLab | null>();
   /** These labs were advised after the last request, and stay in the file until the next one. */
   private readonly added = new Set<number>();
-  private readonly unadvised = new Map<number, AdvisedLab>();
+  private readonly written = new Map<number, AdvisedLab>();
   private readonly omitted: number[] = [];
   private asked: Asked = 'all';
-  private newAsked: Asked | undefined;
+  private newRequest: Given = {};
   private hasColumns = false;
 
   /**
@@ -55,22 +56,24 @@ export class CanvasLabs {
     lines: readonly GivenLine[], private readonly request: LabsRequest | undefined,
     changedAt: string,
   ) {
-    let askedAt = '';
-    for (const {at, asked, advised = {}} of lines) {
+    let [askedAt, wasReport] = ['', false];
+    for (const {at, asked, isReport = false, advised = {}} of lines) {
       for (const [lab, state] of Object.entries(advised)) {
         this.stored.set(Number(lab), state);
         if (state?.cells) this.added.add(Number(lab));
       }
       if (asked === undefined) continue;
-      [this.asked, askedAt] = [asked, at];
+      [this.asked, askedAt, wasReport] = [asked, at, isReport];
       this.added.clear();
     }
     if (request === undefined) return;
     const {labs = 'all'} = request;
     // A repeated command writes the same file.
     const keepsFile = askedAt > changedAt || [...this.added].every(lab => includes(labs, lab));
-    if (String(labs) === String(this.asked) && keepsFile) return;
-    this.asked = this.newAsked = labs;
+    const isReport = request.reported !== undefined;
+    if (String(labs) === String(this.asked) && isReport === wasReport && keepsFile) return;
+    this.asked = labs;
+    this.newRequest = {asked: labs, ...isReport && {isReport}};
     this.added.clear();
   }
 
@@ -87,48 +90,63 @@ export class CanvasLabs {
     const isReported = this.request?.reported?.includes(lab) === true;
     if (advised === undefined || isReported && !(isSame && isSameExport)) {
       if (advised !== undefined) this.changes.set(lab, null);
-      this.unadvised.set(lab, now);
+      this.written.set(lab, now);
       return false;
     }
+    this.written.set(lab, advised);
     if (!isSame) this.noteChange(lab);
     const mayBeSkipped = state.isExportBehind && !isSameExport;
     if (!isSame || mayBeSkipped || includes(this.asked, lab) || this.added.has(lab)) return false;
+    this.written.delete(lab);
     this.omitted.push(lab);
     return true;
   }
 
   /** Later files have the lab, until staff ask for its report again. */
   noteChange(lab: number): void {
-    this.unadvised.delete(lab);
     const advised = this.stored.get(lab);
-    if (!advised?.cells || this.changes.has(lab)) return;
     const isReported = this.request?.reported?.includes(lab) === true;
-    this.changes.set(lab, isReported ? null : {...advised, cells: ''});
+    const changed = advised && !isReported ? {...advised, cells: ''} : null;
+    if (changed === null) this.written.delete(lab);
+    else this.written.set(lab, changed);
+    if (advised?.cells) this.changes.set(lab, changed);
   }
 
   /** Returns what the journal lacks. The caller records it. */
   takeNews(): Given {
     if (!this.hasColumns) return {};
-    const asked = this.newAsked;
-    const advised = Object.fromEntries(this.changes);
-    this.newAsked = undefined;
+    const news = {advised: Object.fromEntries(this.changes), ...this.newRequest};
+    this.newRequest = {};
     this.changes.clear();
-    return {advised, ...asked && {asked}};
+    return news;
   }
 
   toNote(): LabsNote | undefined {
     if (!this.hasColumns) return undefined;
     const omitted = this.omitted.toSorted((a, b) => a - b);
-    return {omitted, unadvised: Object.fromEntries(this.unadvised)};
+    return {omitted, written: Object.fromEntries(this.written)};
   }
 }
 
-/** The note may be older than the journal, because not every command writes the reports. */
-export function omitAdvised(
-  labs: LabsNote['unadvised'], lines: readonly GivenLine[],
-): LabsNote['unadvised'] {
-  const newest = new Map(sortGiven(lines).flatMap(({advised = {}}) => Object.entries(advised)));
-  return Object.fromEntries(Object.entries(labs).filter(([lab]) => !newest.get(lab)));
+/**
+ * Returns the lines that record an "Upload". They repeat the state of a lab that was advised
+ * before, because another clone may have sent other cells since. A repeated command gets none.
+ */
+export function makeAdviceLines(
+  {written = {}}: Partial<LabsNote>, grades: ClassGrades,
+): readonly GivenLine[] {
+  const lines = sortGiven(grades.journal?.given ?? []);
+  const changedAt = findChangedAt(grades);
+  const recent = lines.slice(Math.max(0, lines.findLastIndex(({asked}) => asked !== undefined)))
+    .filter(({at}) => at > changedAt);
+  const known = new Map(recent.flatMap(({advised = {}}) => Object.entries(advised)));
+  const advised = Object.fromEntries(Object.entries(written).filter(([lab]) => !known.get(lab)));
+  return makeGivenLines({advised}, [...lines, {at: changedAt}]);
+}
+
+/** Returns the time of the newest act or run. */
+export function findChangedAt({acts, run}: ClassGrades): string {
+  return [...acts, run].map(({at = ''}) => at).sort().at(-1)!;
 }
 
 function includes(asked: Asked, lab: number): boolean {

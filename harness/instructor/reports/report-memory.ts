@@ -14,7 +14,7 @@ import {ForgottenFilter} from '../people/forgotten-filter';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Student} from '../points/grade';
-import {CanvasLabs} from './canvas-labs';
+import {CanvasLabs, findChangedAt} from './canvas-labs';
 import type {GivenMarks, MarkOwner, ReportContext} from './formats/report-maker';
 
 type Imported = NonNullable<GivenEntry['imported']>;
@@ -46,8 +46,7 @@ export class ReportMemory implements GivenMarks {
     this.given = new Set(this.lines.flatMap(({students = [], columns = []}) =>
       [...columns, ...students.flatMap(listKeys)]));
     this.formerHashes = new Set(this.lines.flatMap(({formerHashes = []}) => formerHashes));
-    const changedAt = [...grades.acts, grades.run].map(({at = ''}) => at).sort().at(-1)!;
-    this.canvasLabs = new CanvasLabs(this.lines, labsRequest, changedAt);
+    this.canvasLabs = new CanvasLabs(this.lines, labsRequest, findChangedAt(grades));
   }
 
   hasGiven(mark: string, owner?: MarkOwner): boolean {

@@ -107,6 +107,19 @@ describe('the journal\'s memory of gradebooks', () => {
     expect(await run('grade', ADA, 2)).to.include(OMITS);
   });
 
+  it('sends a correction again that a colleague\'s later upload has taken back', async () => {
+    await begin('Canvas');
+    const shared = readJournal();
+    await run('adjust');
+    await run('report');
+    const corrected = readJournal();
+    writeJournal(shared);
+    becomeClone();
+    expect(await run('report')).to.include(' Upload ');
+    writeJournal(readJournal() + corrected.slice(shared.length));
+    expect(await run('grade', ADA, 2)).to.include(' Upload ').and.not.include(OMITS);
+  });
+
   it('takes no other line ends for a newer export', async () => {
     await begin('Canvas');
     staff.trial.write('course/students.csv', staff.trial.read('students.csv')
