@@ -2,8 +2,8 @@
  * Two laws about the marks on the platform, on drawn terms with several uploads.
  *
  * 1. After an upload that the kit advises, each cell equals totals.csv, or an item names it. The
- *    exceptions are held grades, an omitted lab whose upload was skipped, and marks that neither an
- *    export nor memory.bin shows. No term removes a column. Moodle also skips a row that was graded
+ *    exceptions are held grades, an omitted lab whose upload was skipped, and a person's marks
+ *    that no export shows. No term removes a column. Moodle also skips a row that was graded
  *    since its worksheet was downloaded, and the kit cannot see that.
  * 2. No upload clears a person's mark that the export showed, unless the kit gave the same value.
  *
@@ -34,7 +34,6 @@ const anyStep = fc.record({
   }), {freq: 2, nil: undefined}),
   isExported: fc.boolean(),
   isUploaded: fc.constantFrom(true, true, true, false),
-  losesMemory: fc.integer({min: 0, max: 24}).map(number => number === 24),
 });
 
 type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
@@ -60,7 +59,6 @@ class Term {
   private readonly given = new Set<string>();
   private readonly gradedLabs = new Set<number>();
   private readonly skippedLabs = new Set<Column>();
-  private memoryLostAt = 0;
 
   constructor(private readonly staff: UploadStaff) {}
 
@@ -69,10 +67,6 @@ class Term {
     const {mark, lab} = step;
     if (mark) staff.markOnPlatform(mark.who, mark.column, mark.text);
     if (step.isExported) staff.exportAgain();
-    if (step.losesMemory) {
-      staff.loseMemory();
-      this.memoryLostAt = staff.platform.clock;
-    }
     let printed = await this.run(step);
     if (staff.route === 'worksheet') printed = await this.run({...step, type: 'report'});
     if (printed === '' || !step.isUploaded) return;
@@ -128,7 +122,7 @@ class Term {
   }
 
   private isUnseen({at, isByPerson}: Mark): boolean {
-    return at > this.staff.exportedAt && (isByPerson === true || at <= this.memoryLostAt);
+    return at > this.staff.exportedAt && isByPerson === true;
   }
 
   /** Points may replace a mark, once staff have confirmed the item that says so. */

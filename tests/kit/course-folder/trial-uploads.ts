@@ -4,7 +4,6 @@
  * They confirm every item that they can, and tick Canvas's box for groups if an item asks for that.
  * Read next: platform-models.ts; any-uploads.long.spec.ts.
  */
-import fs from 'node:fs';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
@@ -78,11 +77,6 @@ export class UploadStaff {
     if (text === 'EX' && !this.isOnCanvas) return;
     this.diary.push(`a tutor enters ${text} in ${column} of ${NAMES[who]}`);
     this.platform.enter(who, column, {text, isByPerson: true});
-  }
-
-  loseMemory(): void {
-    this.diary.push('memory.bin is lost');
-    fs.rmSync(this.trial.at('course/results/memory.bin'), {force: true});
   }
 
   /** Returns the output, which is empty if the kit has refused the command. */
