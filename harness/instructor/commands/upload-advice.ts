@@ -20,7 +20,8 @@ export function adviseInCourse(
   const doubts = listDoubts(matters, upload?.labs);
   const check = `${countDoubts(doubts)}. Check course status`;
   if (upload !== undefined && upload.instead === undefined) {
-    return `${saysUpload(matters, upload) ? 'Upload' : `${check} before you upload`} ${upload.shown}`;
+    const verb = saysUpload(matters, upload) ? 'Upload' : `${check} before you upload`;
+    return `${verb} ${upload.shown}`;
   }
   const next = upload?.instead ?? `See ${outShown}/${TOTALS_FILE}`;
   return doubts.length === 0 ? next : `${check}. ${next}`;
