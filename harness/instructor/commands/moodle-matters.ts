@@ -5,6 +5,7 @@
  * confirm them.
  * Read next: points/moodle-dates.ts; reports/formats/moodle-record.ts.
  */
+import {checksumOf} from '../../submission/checksum';
 import {listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry, WorksheetRecord} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
@@ -197,7 +198,7 @@ class WorksheetCheck {
   /** With declared teams, team-matters.ts lists such a submission. */
   private findDefaultGroup(): readonly Matter[] {
     if (this.grades.people.teams.isDeclared(this.lab)) return [];
-    const rows = this.rows.filter(({grade}) => UNNUMBERED.test(grade.submission));
+    const rows = this.rows.filter(({grade}) => this.isOfDefaultGroup(grade));
     return this.list({
       what: 'Moodle shares one submission among all students without a group, so they all get ' +
         `its points in lab ${this.lab}`,
@@ -206,6 +207,14 @@ class WorksheetCheck {
       remedy: 'Find out whose work it is, and adjust the points of the others',
       rows: rows.length > 1 ? rows : [],
     });
+  }
+
+  /** A grade has the name of its newest upload, which may be for another lab. */
+  private isOfDefaultGroup(grade: Grade): boolean {
+    const checksum = grade.labs.find(({lab}) => lab === this.lab)?.checksum;
+    const counting = this.grades.rowOf(grade)?.handIns.findLast(({asked, digest}) =>
+      asked.includes(this.lab) && (checksum === undefined || checksumOf(digest) === checksum));
+    return UNNUMBERED.test(counting?.submission ?? '');
   }
 
   private list({kind, what, words, remedy, rows}: Listing): readonly Matter[] {

@@ -135,6 +135,16 @@ describe('a course on a real Moodle', () => {
           .to.include('Nobody\'s points moved').and.not.include('replaces marks');
       });
     }
+
+    it('lists "Default group" for that lab only, whichever lab was graded last', async () => {
+      const listLabs = (): readonly string[] =>
+        course.readStatus().match(/(?<=all get its points in )lab \d/g) ?? [];
+      await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      await course.gradeReal(2, 'lab2-groups.zip', 'lab2-worksheet-1.csv');
+      expect(listLabs()).to.deep.equal(['lab 2']);
+      await course.gradeReal(1, 'lab1-after-reopen.zip', 'lab1-worksheet-3-reopened.csv');
+      expect(course.readStatus()).to.match(/all get its points in lab 2: [^.]*小明/);
+    });
   });
 
   it('grades hidden names, and gives the same points after the reveal', async () => {
