@@ -38,7 +38,9 @@ export function readExportedSections(table: Table): readonly string[] {
   const cells = table.rows.map((_, row) => table.cell(row, column).normalize('NFC'));
   const wholeCells = new Set(cells.filter(cell => cell !== ''));
   return cells.map(cell => {
-    // A comma may be part of one name, as in "Tuesday, 10:00". listGroupsIn reads "A,B".
+    // A comma may be part of one name, as in "Tuesday, 10:00". listGroupsIn reads "A,B",
+    // and also "A, B, and C".
+    if (cell.includes(', and ')) return cell;
     const parts = cell.split(/ *, +/);
     return parts.some(part => wholeCells.has(part)) ? parts.join(SECTIONS) : cell;
   });

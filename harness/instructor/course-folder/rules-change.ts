@@ -14,7 +14,7 @@ import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {classListsIn, policyThatStands} from '../journal/telling-runs';
-import {isSectionOfPolicy, listGroupsIn, mayBeJoinedByCanvas} from '../people/section-cells';
+import {hasGroupNewInVersion4} from '../people/section-cells';
 import {sectionsIn} from '../people/sections';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
@@ -40,10 +40,7 @@ export function findFormerRules({journal, run, people, labs}: ClassGrades): numb
   const from = policyThatStands(journal?.runs ?? [])?.formerRules;
   if (from !== 3) return from;
   const cells = new Set(people.rows.flatMap(row => labs.flatMap(({lab}) => sectionsIn(row, lab))));
-  const hasNewGroup = [...cells].filter(mayBeJoinedByCanvas)
-    .map(cell => listGroupsIn(cell, run.policy))
-    .some(groups => groups.length > 1 && groups.some(one => isSectionOfPolicy(one, run.policy)));
-  return hasNewGroup ? from : undefined;
+  return [...cells].some(cell => hasGroupNewInVersion4(cell, run.policy)) ? from : undefined;
 }
 
 export interface RecordedChange {

@@ -29,13 +29,15 @@ export function isSectionOfPolicy(section: string, {sections = {}}: NamedSection
   return Object.keys(sections).some(name => isSameSection(name, section));
 }
 
-export function mayBeJoinedByCanvas(cell: string): boolean {
-  return cell.includes(' and ');
+/** Version 3 of the rules knew only a whole cell, and the parts between Brightspace's commas. */
+export function hasGroupNewInVersion4(cell: string, policy: NamedSections): boolean {
+  const former = [cell, ...cell.split(BRIGHTSPACE)];
+  return listGroupsIn(cell, policy)
+    .some(group => isSectionOfPolicy(group, policy) && !former.includes(group));
 }
 
 export function listGroupsIn(cell: string, policy: NamedSections): readonly string[] {
-  if (isSectionOfPolicy(cell, policy)) return [cell];
-  if (!mayBeJoinedByCanvas(cell)) return cell.split(BRIGHTSPACE);
+  if (!SEPARATOR.test(cell) || isSectionOfPolicy(cell, policy)) return [cell];
   const pieces = cutAroundNames(cell, policy);
   const separators = pieces.some(({separator}) => separator === ', and ')
     ? [', ', ', and '] : [' and '];

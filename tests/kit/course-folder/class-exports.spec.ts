@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {findStudent} from '../../../harness/instructor/people/find-student';
+import {listTutorGroupsOf} from '../../../harness/instructor/people/listed-sections';
 import {printedBy, TrialCourse} from './trial-course';
 
 interface Export {
@@ -109,6 +110,11 @@ describe('a platform\'s export as the class list', () => {
     expect(listed('section')).to.deep.equal(['A']);
     listClass(['SID,Sections,Tutorial', 'a,Lecture,Monday', 'b,Lecture,']);
     expect(listed('section')).to.deep.equal(['Monday', undefined]);
+  });
+
+  it('keeps the last of "A, B, and C" in Sections, even if somebody is only in A', () => {
+    listClass(['SID,Sections', 'a,A', 'b,"A, B, and C"']);
+    expect(listTutorGroupsOf({section: listed('section')[1]!}, {})).to.deep.equal(['A', 'B', 'C']);
   });
 
   const JOINED: Readonly<Record<string, readonly string[]>> = {

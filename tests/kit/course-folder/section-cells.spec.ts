@@ -29,6 +29,7 @@ const CELLS: readonly (readonly [cell: string, groups: string, ...named: string[
   ['A, B, and Tuesday, 10:00', 'A|B|Tuesday, 10:00'],
   ['Ants, Bees, and Wasps and Z', 'Ants, Bees, and Wasps|Z', 'Ants, Bees, and Wasps'],
   ['Z,Logic and Proof', 'Z|Logic and Proof', 'Logic and Proof'],
+  ['Lecture,Mon,Wed', 'Lecture|Mon,Wed', 'Mon,Wed'],
   ['Group 1 B and Lecture', 'Group 1 B|Lecture', 'Group 1'],
 ];
 
