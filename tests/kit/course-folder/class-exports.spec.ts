@@ -114,7 +114,8 @@ describe('a platform\'s export as the class list', () => {
 
   it('keeps the last of "A, B, and C" in Sections, even if somebody is only in A', () => {
     listClass(['SID,Sections', 'a,A', 'b,"A, B, and C"']);
-    expect(listTutorGroupsOf({section: listed('section')[1]!}, {})).to.deep.equal(['A', 'B', 'C']);
+    const section = String(listed('section')[1]);
+    expect(listTutorGroupsOf({section}, {})).to.deep.equal(['A', 'B', 'C']);
   });
 
   const JOINED: Readonly<Record<string, readonly string[]>> = {
