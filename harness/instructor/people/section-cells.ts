@@ -39,12 +39,15 @@ export function hasGroupNewInVersion4(cell: string, policy: NamedSections): bool
 export function listGroupsIn(cell: string, policy: NamedSections): readonly string[] {
   if (!SEPARATOR.test(cell) || isSectionOfPolicy(cell, policy)) return [cell];
   const pieces = cutAroundNames(cell, policy);
-  const separators = pieces.some(({separator}) => separator === ', and ')
-    ? [', ', ', and '] : [' and '];
+  const isSeries = pieces.some(({separator}) => separator === ', and ');
+  const separators = isSeries ? [', ', ', and '] : [' and '];
   const parts = joinPieces(pieces, (_, {separator}) => [',', ...separators].includes(separator));
   // "Theory and Practice" is not in Canvas's order, so only the policy can make it two groups.
-  const groups = joinPieces(parts, (before, {separator, text}) => separator === ',' ||
-    before <= text || isSectionOfPolicy(before, policy) || isSectionOfPolicy(text, policy));
+  const ordered = joinPieces(parts, (before, {separator, text}) =>
+    [',', ', and '].includes(separator) || before <= text ||
+    isSectionOfPolicy(before, policy) || isSectionOfPolicy(text, policy));
+  // A series has at least three groups, whatever their order is.
+  const groups = isSeries && ordered.length < 3 ? parts : ordered;
   return [...new Set(groups.map(({text}) => text))];
 }
 

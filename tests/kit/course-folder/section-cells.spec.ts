@@ -13,6 +13,11 @@ const naming = (...names: readonly string[]): Policy =>
 const CELLS: readonly (readonly [cell: string, groups: string, ...named: string[]])[] = [
   ['A and B', 'A|B'],
   ['A, B, and C', 'A|B|C'],
+  ['Lecture 001, Tutorial 015, and Honours', 'Lecture 001|Tutorial 015|Honours', 'Tutorial 014'],
+  ['C, B, and A', 'C|B|A'],
+  ['A, B, C, and B2', 'A|B|C|B2'],
+  ['C, B, and A', 'C, B, and A', 'C, B, and A'],
+  ['A, Tuesday, 10:00, and Z', 'A|Tuesday, 10:00|Z'],
   ['A and A', 'A'],
   ['B,A', 'B|A'],
   ['Tuesday, 10:00', 'Tuesday, 10:00', 'Tuesday'],
