@@ -1,8 +1,8 @@
 /**
  * Lists the students who are overdue and have no 0 yet, and the labs that nobody has graded.
  *
- * Promises: each lab has one item about its students, and confirming it gives them 0. Confirming an
- * ungraded lab gives nobody a 0.
+ * Promises: each lab has one item about its students, with a code for each cause. A code gives 0
+ * only to the students of its cause. Confirming an ungraded lab gives nobody a 0.
  * Read next: points/witnesses.ts; course-matters.ts.
  */
 import {allLabs} from '../../scenario/labs';
@@ -18,7 +18,8 @@ import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {handedIn} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
+import type {Confirmable} from '../points/confirmations';
 import {lastMomentMs} from '../points/due-day';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {studentLabel} from '../points/point-changes';
@@ -26,7 +27,9 @@ import {dueDatesIn, worthOf} from '../points/policy';
 import {findTimedStudents, MISSING_WORK, Witnesses} from '../points/witnesses';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, IN_TEXT, offerConfirmation, summarizeItems} from '../reports/matters';
+import {
+  asRepeated, confirmableMatter, IN_TEXT, offerConfirmation, summarizeItems,
+} from '../reports/matters';
 
 const WORDS =
   ['student has no submission and no 0', 'students have no submission and no 0'] as const;
@@ -40,21 +43,36 @@ interface Overdue {
   readonly entry?: WorksheetEntry | undefined;
 }
 
+/** The students who lack a 0 for the same reason. */
+interface Cause {
+  readonly reason: string;
+  readonly students: readonly Overdue[];
+  readonly open: Confirmable;
+}
+
 export function findMissingWork(grades: ClassGrades): readonly Matter[] {
   return grades.labs.flatMap(({lab}) => {
-    const students = withMoodleRows(listUnwitnessed(lab, grades), lab, grades);
-    if (students.length === 0) return [];
-    const items = students.map(student =>
+    const causes = listOpenCauses(lab, grades);
+    if (causes.length === 0) return [];
+    const items = causes.flatMap(({students}) => students).map(student =>
       ({shown: labelOf(student), submission: student.row.name, labs: [lab]}));
-    const text = `No submission for lab ${lab}, and no 0 yet. ${explain(students, lab, grades)}. ` +
-      'To excuse a student, use "excused" in course.json. ' +
-      `To give her more time, run: course extend NAME ${lab} DATE. ` +
-      `If they have handed in nothing, give them 0 with: ${HOW_TO_CONFIRM}`;
-    // A new deadline makes a new item, because the earlier confirmation came before it.
-    const facts = students.map(({deadlineMs, entry}) => `${deadlineMs} ${entry?.state}`).sort();
-    const doubt = {kind: MISSING_WORK, lab, people: students.map(({person}) => person), facts};
+    const hasSeveralCodes = causes.length > 1 && canConfirm(grades);
+    const text = [
+      `No submission for lab ${lab}, and no 0 yet`,
+      ...causes.flatMap(cause => explain(cause, {withCode: hasSeveralCodes})),
+      listWorksheets(grades.acts, lab).length > 0
+        ? 'Grade their work, or give a fresh worksheet of all participants with --moodle'
+        : 'If there is more work, grade it or a fresh download of the whole class',
+      'To excuse a student, use "excused" in course.json',
+      `To give her more time, run: course extend NAME ${lab} DATE`,
+      hasSeveralCodes ? 'Give 0 only to those who have handed in nothing'
+        : `If they have handed in nothing, give them 0 with: ${HOW_TO_CONFIRM}`,
+    ].join('. ');
     const matter = {text, remedy: IN_TEXT, ...summarizeItems(items, WORDS)};
-    return asRepeated(offerConfirmation(matter, doubt, grades));
+    if (!canConfirm(grades)) return asRepeated([matter]);
+    const codedItems = causes.map(({open}) => ({...open, submission: undefined, labs: [lab]}));
+    return asRepeated(
+      hasSeveralCodes ? [{...matter, codedItems}] : confirmableMatter(matter, causes[0]!.open));
   });
 }
 
@@ -91,19 +109,34 @@ function labelOf({person, row}: Overdue): string {
   return studentLabel(person, row.names);
 }
 
-function explain(students: readonly Overdue[], lab: number, grades: ClassGrades): string {
+function listOpenCauses(lab: number, grades: ClassGrades): readonly Cause[] {
+  const overdue = withMoodleRows(listUnwitnessed(lab, grades), lab, grades);
+  if (overdue.length === 0) return [];
   const hasWorksheet = listWorksheets(grades.acts, lab).length > 0;
   const timed = findTimedStudents(grades.acts, grades.people, lab);
-  const byReason = groupedBy(students, ({entry, person, deadlineMs}) => {
+  const byReason = groupedBy(overdue, ({entry, person, deadlineMs}) => {
     if (hasWorksheet) return describeRow(entry);
     return timed.has(person) ? 'A roster gives a submission time, but its download had no work by'
       : describeDownloads(lab, deadlineMs, grades);
   });
+  return [...byReason].flatMap(([reason, students]) => {
+    // A new deadline makes a new item, because the earlier confirmation came before it.
+    const facts = students.map(({deadlineMs, entry}) => `${deadlineMs} ${entry?.state}`).sort();
+    const people = students.map(({person}) => person);
+    const open = findOpen({kind: MISSING_WORK, lab, people, facts}, grades);
+    return open === undefined ? [] : {reason, students, open};
+  });
+}
+
+function explain(
+  {reason, students, open}: Cause, {withCode}: {readonly withCode: boolean},
+): readonly string[] {
+  const isReopened = students.some(({entry}) => entry !== undefined && saysReopened(entry));
+  const command = HOW_TO_CONFIRM.replace('CODE', open.code);
   return [
-    ...[...byReason].map(([reason, own]) => `${reason}: ${nameList(own.map(labelOf))}`),
-    hasWorksheet ? 'Grade their work, or give a fresh worksheet of all participants with --moodle'
-      : 'If there is more work, grade it or a fresh download of the whole class',
-  ].join('. ');
+    `${reason}: ${nameList(students.map(labelOf))}${withCode ? ` (for a 0, run: ${command})` : ''}`,
+    ...isReopened ? ['Fetch the earlier attempt from Moodle, and grade it with --at'] : [],
+  ];
 }
 
 function describeDownloads(lab: number, deadlineMs: number, {acts, people}: ClassGrades): string {

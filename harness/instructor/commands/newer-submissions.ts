@@ -56,7 +56,7 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     ...listingMatter(what, newer, NOT_GRADED, REMEDY)
       .map(matter => ({...matter, kind: 'newer in Moodle'})),
     ...listingMatter(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
-      REOPENED, 'Downloads lack the earlier attempt, so fetch it from Moodle, and grade it')
+      REOPENED, 'Fetch the earlier attempt from Moodle, and grade it with --at')
       .map(matter => ({...matter, kind: 'reopened in Moodle'})),
   ]);
 }

@@ -6,11 +6,13 @@
  * because Moodle skips the rows of students who got a feedback file after the export.
  * Read next: course-reports.ts; reports/upload-note.ts.
  */
+import {counted} from '../../world/text-layout';
 import {listWorksheets} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
 import {lateRuleFrom} from '../points/late-rule';
 import {coveredTime} from '../points/lateness';
 import {lacksColumn} from '../reports/formats/moodle-import';
+import {REOPENED_ROW} from '../reports/formats/moodle-states';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
@@ -40,7 +42,7 @@ export function findUploadFiles(
   if (gradebook === WORKSHEET_FILE) {
     const labs = note[WORKSHEET_FILE]?.labs ?? currentLabs;
     const others = adviseOtherWorksheets(grades, worksheetLabs.filter(lab => !labs.includes(lab)));
-    const files = [`${outShown}/${gradebook}`, ...zip === undefined ? [] : [zip]];
+    const files = [`${outShown}/${gradebook}${countReopened(note)}`, ...zip ? [zip] : []];
     const shown = files.join(', and then ') + others;
     // The worksheet of several labs gets the total.
     return labs.length === 1 ? {shown, labs: listDecidingLabs(grades, labs[0]!)} : {shown};
@@ -99,6 +101,11 @@ function adviseWorksheets(grades: ClassGrades, labs: readonly number[]): string 
 
 function adviseOtherWorksheets(grades: ClassGrades, labs: readonly number[]): string {
   return labs.length === 0 ? '' : `. ${adviseWorksheets(grades, labs)}`;
+}
+
+function countReopened(note: UploadNote): string {
+  const rows = note[WORKSHEET_FILE]?.matters.find(({kind}) => kind === REOPENED_ROW)?.codedItems;
+  return rows === undefined ? '' : ` (without ${counted(rows.length, 'reopened row')})`;
 }
 
 function nameOmitted({canvasLabs}: UploadNote): string {

@@ -335,9 +335,9 @@ describe('missing work', () => {
       expect(lastLine(await trial.confirmMissing()))
         .to.include('Nobody else\'s points moved. ').and.to.include('download a fresh worksheet');
       expect(fs.existsSync(trial.at('course/results/moodle-worksheet.csv'))).to.equal(false);
-      expect(lastLine(await report(statuses))).to.include('before you upload');
+      expect(lastLine(await report(statuses))).to.match(/Upload \S+ \(without 1 reopened row\)/);
       await printedBy(() => confirmItems(trial.open(), [findItems('0 for First3')[0]!.code!]));
-      expect(lastLine(await report(statuses))).to.include('Upload ');
+      expect(lastLine(await report(statuses))).to.include('Upload ').and.not.include('reopened');
     });
 
     it('asks again despite a code in a reason, once Moodle has her work', async () => {

@@ -67,6 +67,15 @@ describe('the states of a row in Moodle\'s worksheet', () => {
       expect(trial.readUpload()).not.to.have.property('max');
     });
 
+    it('withholds no upload, and the advice counts it', async () => {
+      const codes = trial.readStatus().match(/(?<=confirm )[0-9a-f]{6}\b/g)!;
+      expect(await printedBy(() => confirmItems(trial.open(), codes)))
+        .to.match(/Upload \S*moodle-worksheet\.csv \(without 1 reopened row\)/);
+      expect(trial.readStatus()).to.include(`${LEFT_OUT}: 8 for Max Berger [`);
+      await confirm('8 for Max Berger');
+      expect(await trial.reportReal(1, REOPENED)).to.match(/Upload \S*worksheet\.csv(?! \()/);
+    });
+
     it('needs a new confirmation for other points, or for the next attempt', async () => {
       await confirm('8 for Max Berger');
       expect(await report(readReal(REOPENED).replace('6:49 PM",-', '7:30 PM",-')))
@@ -86,11 +95,25 @@ describe('the states of a row in Moodle\'s worksheet', () => {
   it('writes only the confirmed row if Moodle has reopened the whole class', async () => {
     await trial.gradeReal(1, 'attempts.zip', 'attempts-worksheet-1.csv');
     await adjust('ada', '+1');
-    expect(await trial.reportReal(1, 'attempts-worksheet-2.csv')).to.include('before you upload');
+    expect(await trial.reportReal(1, 'attempts-worksheet-2.csv'))
+      .to.include('(without 8 reopened rows)');
     expect(trial.readUpload()).to.deep.equal({});
     await confirm('6.6 for Ada Lindqvist');
     await trial.reportReal(1, 'attempts-worksheet-2.csv');
     expect(trial.readUpload()).to.deep.equal({ada: '6.6'});
+  });
+
+  it('gives a reopened student no 0 with that of a student who has no row', async () => {
+    await trial.gradeReal(1, 'reopened.zip', 'reopened-worksheet.csv');
+    const [, code] = /no row [^:]*: Sam .*?confirm (\w+)/.exec(trial.readStatus()) ?? [];
+    await printedBy(() => confirmItems(trial.open(), [code!]));
+    expect(trial.readStatus()).to.match(/no 0 yet[^:]*: Max Berger[^:]*earlier attempt[^:]*--at/)
+      .and.not.to.include('has no row');
+
+    trial.handIn('earlier/max@uni.example', 10);
+    await trial.grade(1, 'earlier', {at: '2026-10-16 12:00'});
+    expect(await trial.reportReal(1, 'reopened-worksheet.csv'))
+      .to.include('8 for Max Berger [').and.not.to.include('no 0 yet');
   });
 
   it('asks for the release under marking workflow, until all grades are released', async () => {

@@ -148,7 +148,8 @@ export async function printedBy(command: () => unknown): Promise<string> {
 }
 
 export function confirmMissingIn(course: CourseFolder): Promise<string> {
-  const codes = findMissingWork(currentGrades(course)).map(({code}) => code!);
+  const codes = findMissingWork(currentGrades(course))
+    .flatMap(({code, codedItems}) => codedItems?.map(item => item.code) ?? code!);
   return printedBy(() => codes.length > 0 && confirmItems(course, codes));
 }
 

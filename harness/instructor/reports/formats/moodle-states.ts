@@ -52,6 +52,8 @@ export class ReopenedRows {
       listShown(items).join('; '), {
       ...summarizeItems(items, ['reopened row is left out', 'reopened rows are left out']),
       kind: REOPENED_ROW,
+      // The file is right for everybody else, and the advice to upload counts these rows.
+      isHarmless: true,
       remedy: 'If Moodle has these points already, or you expect new work, upload without them. ' +
         `Otherwise ${how}`,
     });
