@@ -13,12 +13,14 @@ import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {findStudent} from '../people/find-student';
 import {forgetInResults, readmitInResults} from '../journal/forget';
+import {widenPeople} from '../journal/former-students';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {SoughtStudent} from '../people/forgotten-student';
 import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
 import {forgetFindings} from '../reports/findings';
+import {MEMORY_FILE} from '../reports/report-files';
 import {clearReports, removeTraces} from '../reports/reports';
 import {historyIn, undoAct} from '../journal/undo';
 import {notesOnUndo} from '../marking/mark-notes';
@@ -105,11 +107,12 @@ export async function forgetIn(
   // Today's class list may have a namesake, whose files must stay.
   const [forgotten] = new ForgottenFilter([journal], results.classList).find(word);
   if (forgotten !== undefined) {
-    clearReports(path.dirname(journal));
+    clearReports(path.dirname(journal), [MEMORY_FILE]);
     removeTraces(path.dirname(journal));
     return finishForgetting(results, forgotten, `${word} was forgotten before.`);
   }
-  const {label} = findStudent(results.grades()?.people, word);
+  const people = results.grades()?.people;
+  const {label} = findStudent(people && widenPeople(people, word, journal), word);
   const question = `Remove all data of ${escapeControls(label)}? It cannot be undone.`;
   if (!yes && isAtTerminal() && !await isConfirmed(question)) {
     throw new WrongUse('nothing was removed');

@@ -23,6 +23,7 @@ import type {DoubtLine} from './doubts';
 import {findStudent} from '../people/find-student';
 import {actWithout, ForgottenStudent} from '../people/forgotten-student';
 import {withoutMovesOf} from './former-rules';
+import {widenPeople} from './former-students';
 import {givenWithout} from './given';
 import type {GivenLine} from './given';
 import {HandIns} from './hand-ins';
@@ -38,6 +39,7 @@ import type {People} from '../people/people';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPair, StudentPoints} from '../points/point-changes';
 import type {Person} from '../people/register';
+import {MEMORY_FILE} from '../reports/report-files';
 import {clearReports, removeTraces} from '../reports/reports';
 import {isTellingName, withoutTellingTeams} from '../people/team-names';
 import {Tombstone} from '../people/tombstone';
@@ -54,11 +56,12 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     handIns.read(file);
     const grades = wholeClassGrades(handIns);
     handIns.given.push(...listGivenUpgrades(folder, handIns.given, grades));
-    const {person, label} = findStudent(grades.people, word);
-    const student = new ForgottenStudent(person, grades.people);
+    const people = widenPeople(grades.people, word, file);
+    const {person, label} = findStudent(people, word);
+    const student = new ForgottenStudent(person, people);
     const others = pointsByStudent(grades).filter(one => one.label !== label);
     const tombstone = new Tombstone(newActId());
-    const rewrite = new Rewrite(student, grades.people, tombstone);
+    const rewrite = new Rewrite(student, people, tombstone);
     writeJournal(draft, rewrite.lines(handIns));
     const {pairs, wholeBytes} = compareWith(draft, others);
     const staying = new Set(Array.from(wholeLinesIn(draft), lineHash));
@@ -71,7 +74,8 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     refuseMoves(compareWith(draft, others).pairs, label);
     rename(draft, file);
     syncFolder(folder);
-    clearReports(folder);
+    // The next reports take the others' marks from an older kit's memory, and then remove it.
+    clearReports(folder, [MEMORY_FILE]);
     removeTraces(folder);
     return student;
   } finally {

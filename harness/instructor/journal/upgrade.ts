@@ -59,14 +59,18 @@ function listCodesOfOldConfirm(act: ActLine): readonly string[] {
   return act.changes.flatMap(({text = ''}) => listConfirmedCodes(text));
 }
 
+/** Returns the hashes of marks and the rows of moodle.csv that an older kit has left here. */
+export function readFormerMemory(folder: string): readonly string[] {
+  return JSON.parse(String(readCacheFile(path.join(folder, MEMORY_FILE)) ?? '[]')) as string[];
+}
+
 /** Before schema 12, each clone kept what it had given to gradebooks in files that git ignores. */
 export function listGivenUpgrades(
   folder: string, known: readonly GivenLine[], grades: ClassGrades,
 ): readonly GivenLine[] {
-  const memory = readCacheFile(path.join(folder, MEMORY_FILE));
+  const entries = readFormerMemory(folder);
   const {labs, baselines} = (readUploadNote(folder).canvasLabs ?? {}) as FormerLabsNote;
-  if (memory === undefined && baselines === undefined) return [];
-  const entries = JSON.parse(String(memory ?? '[]')) as readonly string[];
+  if (entries.length === 0 && baselines === undefined) return [];
   const isRow = (entry: string): boolean => entry.startsWith('{');
   const stored = new Set(known.flatMap(({formerHashes = [], students = []}) =>
     [...formerHashes, ...students.map(({imported}) => JSON.stringify(imported))]));

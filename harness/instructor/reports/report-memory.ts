@@ -8,7 +8,7 @@ import crypto from 'node:crypto';
 import {makeGivenLines, readGivenLines, sortGiven} from '../journal/given';
 import type {GivenEntry, GivenLine} from '../journal/given';
 import {journalFile} from '../journal/journal';
-import {listGivenUpgrades} from '../journal/upgrade';
+import {listGivenUpgrades, readFormerMemory} from '../journal/upgrade';
 import {referToPerson} from '../people/find-student';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {Person} from '../people/register';
@@ -45,7 +45,10 @@ export class ReportMemory implements GivenMarks {
     this.lines = [...sortGiven([...stored, ...this.upgrades])];
     this.given = new Set(this.lines.flatMap(({students = [], columns = []}) =>
       [...columns, ...students.flatMap(listKeys)]));
-    this.formerHashes = new Set(this.lines.flatMap(({formerHashes = []}) => formerHashes));
+    // After a `forget`, the journal takes only those of the file's hashes that meet a student.
+    this.formerHashes = new Set([
+      ...this.lines.flatMap(({formerHashes = []}) => formerHashes), ...readFormerMemory(outFolder),
+    ]);
     this.canvasLabs = new CanvasLabs(this.lines, labsRequest, findChangedAt(grades));
   }
 

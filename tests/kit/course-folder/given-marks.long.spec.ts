@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
+import path from 'node:path';
 import sinon from 'sinon';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -9,9 +10,10 @@ import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {
   appendGivenLines, makeGivenLines, readGivenLines,
 } from '../../../harness/instructor/journal/given';
+import {ownReports, STAMP_FILE} from '../../../harness/instructor/reports/report-files';
 import {clearReports} from '../../../harness/instructor/reports/reports';
 import {writeCacheFile} from '../../../harness/system/cache-file.js';
-import {emailOf, idOf, printedBy, tickOnEachLook} from './trial-course';
+import {emailOf, idOf, NAMES, printedBy, tickOnEachLook} from './trial-course';
 import {UploadStaff} from './trial-uploads';
 import type {Command, Route} from './trial-uploads';
 
@@ -149,6 +151,48 @@ describe('the journal\'s memory of gradebooks', () => {
     writeMemory();
     await run('report all');
     expect(readGiven().split(hash)).to.have.length(2);
+  });
+
+  for (const place of ['here', 'in another clone']) {
+    it(`takes over the others' marks from memory.bin after a forget ${place}`, async () => {
+      await begin('Canvas');
+      await run('extend', CLEO);
+      const hashes = readGivenLines(locateJournal()).flatMap(({students = []}) => students)
+        .flatMap(({marks = []}) => marks)
+        .map(mark => crypto.hash('sha256', mark, 'base64').slice(0, 8));
+      dropGiven();
+      if (place !== 'here') {
+        await forget(BEN);
+        becomeClone();
+        fs.rmSync(staff.trial.at(`course/results/${STAMP_FILE}`), {force: true});
+      }
+      const file = staff.trial.at('course/results/memory.bin');
+      ownReports(path.dirname(file))
+        .writeBy('memory.bin', () => writeCacheFile(file, JSON.stringify(hashes)));
+      await (place === 'here' ? forget(BEN) : run('report all'));
+      expect(fs.existsSync(file)).to.equal(false);
+      expect(readGiven()).to.not.match(/formerHashes|4101/);
+      staff.upload(1);
+      expect(staff.platform.read(CLEO, 'lab 1').text).to.equal('');
+    });
+  }
+
+  it('forgets a sender whom an undo has taken out of the class', async () => {
+    staff = new UploadStaff('moodle.csv');
+    staff.trial.write('course/students.csv', 'id,name,email\n');
+    for (const who of [ADA, BEN, CLEO]) {
+      staff.trial.handIn(`download ${who}/work${who}`, 5, {version: String(who)});
+      const roster = staff.trial.write('roster.csv',
+        `submission,id,name,email\nwork${who},${idOf(who)},${NAMES[who]},${emailOf(who)}\n`);
+      await staff.trial.grade(1, `download ${who}`, {roster});
+      if (who !== ADA) await run('undo');
+    }
+    staff.trial.write(`other/${JOURNAL}`, readJournal());
+    expect(await forget(BEN)).to.include('Forgot Ben Moog (s101)').and.not.include('still mention');
+    await printedBy(() => mergeIntoCourse(staff.trial.open(), [staff.trial.at('other')]));
+    expect(readJournal()).to.not.include(emailOf(BEN));
+    expect(readGiven()).to.include(emailOf(ADA)).and.include(emailOf(CLEO));
+    expect(staff.readStatus()).to.include(emailOf(CLEO)).and.not.include(emailOf(BEN));
   });
 
   it('packs the line of a large class', async () => {
