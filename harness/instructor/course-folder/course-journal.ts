@@ -120,13 +120,14 @@ export class CourseJournal {
   /**
    * Records the files if they have changed, and then the act with its list of people.
    *
+   * @param nextAct the files are dated before this act, which the caller may record itself.
    * @throws WrongUse, CannotWrite, FolderInUse
    */
-  record(act?: ActLine, list?: PeopleLine): void {
+  record(act?: ActLine, list?: PeopleLine, nextAct = act): void {
     this.whileLocked(() => {
       this.notes.push(...setUpGit(this.course.resultsFolder), ...this.reunite());
       const state = this.read();
-      const edits = this.listEdits();
+      const edits = this.listEdits(nextAct && Date.parse(nextAct.at) - 1);
       // Another command may have recorded the newer files, and these edits would take that back.
       if (edits.length > 0 && this.course.isOutdated()) {
         throw new WrongUse('the course\'s files have changed while this command ran: run it again');
@@ -186,12 +187,15 @@ export class CourseJournal {
   }
 
   /** True if course.json or students.csv said something else when this act was recorded. */
-  isEditedSince({id}: ActLine): boolean {
+  isEditedSince({id, at}: ActLine): boolean {
     const lists: RunLine[] = [];
-    let isBefore = true;
+    let isAbove = true;
     readLines(this.file, line => {
-      if (line.kind === 'act' && line.id === id) isBefore = false;
-      if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
+      if (line.kind === 'act' && line.id === id) isAbove = false;
+      if (line.kind !== 'run' || line.isClassList !== true) return;
+      // A merge reorders the lines. But kits before 0.12.0 dated a command's list after its act.
+      const goesByPlace = line.needsTimes !== true || line.at === at;
+      if (line.at! < at || goesByPlace && isAbove) lists.push(line);
     });
     return lists.length > 0 && !isRecorded(withoutForgotten(this.course, this.read()), lists);
   }
@@ -205,8 +209,8 @@ export class CourseJournal {
     }
   }
 
-  private listEdits(): readonly RunLine[] {
-    return changedFiles(this.course, this.read(), this.findRulesChange());
+  private listEdits(atMs = Date.now()): readonly RunLine[] {
+    return changedFiles(this.course, this.read(), this.findRulesChange(), atMs);
   }
 
   /** @throws WrongUse if the new class list leaves in doubt who is who. */
@@ -320,7 +324,7 @@ function changesClassList(edits: readonly RunLine[], {handIns}: JournalState): b
 
 /** The line also records the time, so it is due again when somebody has missed a date. */
 function changedFiles(
-  files: CourseFolder, state: JournalState, rulesChange: RulesChange | undefined,
+  files: CourseFolder, state: JournalState, rulesChange: RulesChange | undefined, atMs: number,
 ): readonly RunLine[] {
   const course = withoutForgotten(files, state);
   const {runs} = state.handIns;
@@ -332,8 +336,7 @@ function changedFiles(
   const {members} = course.classList();
   const newest = inTime(runs).at(-1);
   // The line must be the newest, even if another machine's clock was ahead.
-  const ms =
-    Math.max(Date.now(), ...runs.map(run => Date.parse(run.policyAt ?? run.at ?? '') || 0));
+  const ms = Math.max(atMs, ...runs.map(run => Date.parse(run.policyAt ?? run.at ?? '') || 0));
   return [state.filter.filterMoves({
     kind: 'run', schema: 4, at: new Date(ms).toISOString(), isClassList: true,
     kit: newest?.kit ?? kitBuild(), kitDigest: newest?.kitDigest ?? '', ...policy,

@@ -4,14 +4,14 @@
  * Read next: points/class-grades.ts, which makes grades of it.
  */
 import {definedFields} from '../../host/json';
-import type {Member, PeopleLine, RunLine} from './journal';
+import type {Member, RunLine} from './journal';
 
 /** The fields of a run's line about its policy. */
 export type PolicyLine = Pick<RunLine,
   'policy' | 'policyDigest' | 'policyFile' | 'policyAt' | 'formerRules' | 'needsTimes'>;
 
 /** The newest last; lines without a time as they were read. */
-export function inTime<Line extends RunLine | PeopleLine>(lines: readonly Line[]): readonly Line[] {
+export function inTime<Line extends Pick<RunLine, 'at'>>(lines: readonly Line[]): readonly Line[] {
   return lines.toSorted((a, b) => Number((a.at ?? '') > (b.at ?? '')) -
     Number((a.at ?? '') < (b.at ?? '')));
 }

@@ -14,6 +14,7 @@ import {Journal, lockResults} from './journal';
 import type {RunLine} from './journal';
 import {readActLines} from './journal-lines';
 import {absorbShards} from './one-journal';
+import {inTime} from './telling-runs';
 
 export interface HistoryEntry {
   /** From 1. It never changes, so a rewritten journal has gaps. */
@@ -108,7 +109,7 @@ function refuseIfBuiltOn(
 ): void {
   const undone = undoneIds([...history.map(({act}) => act), undo]);
   const cancelled: RunLine[] = [];
-  for (const run of runs) {
+  for (const run of inTime(runs)) {
     if (isCancelled(run, undone)) {
       cancelled.push(run);
       continue;

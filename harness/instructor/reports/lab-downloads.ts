@@ -8,6 +8,7 @@
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import type {RunLine} from '../journal/journal';
+import {inTime} from '../journal/telling-runs';
 import {listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import {platformNameIn} from '../people/identity-keys';
@@ -43,7 +44,7 @@ const MAY_MISS_PARTNER = ['page may miss a partner', 'pages may miss a partner']
 
 /** Returns the labs of each grading, with the newest last. */
 export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
-  return acts.flatMap(act => (act.type === 'grade' ? [act.labs] : []));
+  return inTime(acts.filter(act => act.type === 'grade')).map(({labs}) => labs);
 }
 
 /** Returns the labs of the newest grading. */
