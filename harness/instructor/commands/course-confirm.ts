@@ -12,6 +12,7 @@ import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {newActAfter} from '../journal/acts';
 import type {ActLine, ConfirmedItem} from '../journal/acts';
+import {findAskedLabs} from '../journal/given';
 import type {ClassGrades} from '../points/class-grades';
 import {pointsByStudent} from '../points/point-changes';
 import {REOPENED_ROW} from '../reports/formats/moodle-states';
@@ -72,10 +73,13 @@ function findScope(act: ActLine, {people}: ClassGrades): Scope {
 
 /** The worksheet cannot be filled in again, so it stays only if nothing else has changed. */
 function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
-  const {askedLabs = [], [WORKSHEET_FILE]: worksheet} = readUploadNote(course.resultsFolder);
-  const reporting = setUpLabReporting(course, {}, askedLabs);
-  if (worksheet === undefined) return reporting;
-  const [recorded, current] = [journal.recordedGrades(), journal.currentGrades()];
+  const recorded = journal.recordedGrades();
+  const askedLabs = findAskedLabs(recorded?.journal?.given);
+  const reporting = setUpLabReporting(course, {}, askedLabs ?? []);
+  const labs = readUploadNote(course.resultsFolder)[WORKSHEET_FILE]?.labs;
+  // A colleague may have asked for another lab since.
+  if (labs === undefined || String(askedLabs ?? labs) !== String(labs)) return reporting;
+  const current = journal.currentGrades();
   const keepsWorksheet =
     [recorded, current].every(grades => !areReportsBehind(course.resultsFolder, grades)) &&
     movesSince(pointsByStudent(recorded), current).lines.length === 0;

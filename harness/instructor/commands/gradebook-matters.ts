@@ -5,6 +5,7 @@
  * kept, so its warnings come from reports/upload-note.ts.
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
+import {findAskedLabs} from '../journal/given';
 import type {ClassGrades} from '../points/class-grades';
 import {isSettled, toItem} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
@@ -29,7 +30,7 @@ export function findUploadMatters(
 ): readonly Matter[] {
   const {outFolder, files} = uploads;
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
-  const askedLabs = files.uploadLabs ?? written.askedLabs;
+  const askedLabs = isWriting ? files.uploadLabs : findAskedLabs(grades.journal?.given);
   const matters = tryUploads(uploads, grades, askedLabs);
   const ofWorksheet = written[WORKSHEET_FILE]?.matters.flatMap(matter => {
     const {code, labs: [lab] = []} = matter;

@@ -7,6 +7,7 @@
  * Read next: course-reports.ts; reports/upload-note.ts.
  */
 import {counted} from '../../world/text-layout';
+import {findAskedLabs} from '../journal/given';
 import {listWorksheets} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
 import {lateRuleFrom} from '../points/late-rule';
@@ -35,8 +36,9 @@ export function findUploadFiles(
   const zipLabs = note[FEEDBACK_FILE]?.labs;
   const zip = zipLabs && `${outShown}/${FEEDBACK_FILE} (${nameLabs(zipLabs)})`;
   const gradebook = findGradebook(outFolder);
-  const currentLabs = note.askedLabs ?? listLatestLabs(grades);
-  const dueLabs = movedLabs.length > 0 && note.askedLabs === undefined
+  const askedLabs = findAskedLabs(grades.journal?.given);
+  const currentLabs = askedLabs ?? listLatestLabs(grades);
+  const dueLabs = movedLabs.length > 0 && askedLabs === undefined
     ? movedLabs : [...new Set([...currentLabs, ...movedLabs])];
   const worksheetLabs = dueLabs.filter(lab => usesWorksheet(grades, lab));
   if (gradebook === WORKSHEET_FILE) {

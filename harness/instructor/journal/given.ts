@@ -40,6 +40,8 @@ export interface Given {
   readonly asked?: readonly number[] | 'all';
   /** True if `course report` has named them. */
   readonly isReport?: true;
+  /** The files for upload are now for these labs. Without any, they are for the last grading. */
+  readonly uploadLabs?: readonly number[];
   /** Kits before 0.12.0 kept only hashes of marks and columns, which name no student. */
   readonly formerHashes?: readonly string[];
 }
@@ -60,7 +62,8 @@ export function makeGivenLines(
   given: Given, known: readonly {readonly at?: string | undefined}[],
 ): readonly GivenLine[] {
   const fields = Object.entries(given).filter(([name, value]) =>
-    name === 'asked' || value === true || Object.keys(value as object).length > 0);
+    ['asked', 'uploadLabs'].includes(name) || value === true ||
+    Object.keys(value as object).length > 0);
   if (fields.length === 0) return [];
   const ms = known.reduce((most, {at = ''}) => Math.max(most, Date.parse(at) + 1 || 0), Date.now());
   const at = new Date(ms).toISOString();
@@ -72,6 +75,12 @@ export function sortGiven(lines: readonly GivenLine[]): readonly GivenLine[] {
   const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
   return lines.toSorted((a, b) =>
     compare(a.at, b.at) || compare(JSON.stringify(a), JSON.stringify(b)));
+}
+
+/** Returns the labs that the files for upload were last written for, if a report chose them. */
+export function findAskedLabs(lines: readonly GivenLine[] = []): readonly number[] | undefined {
+  const labs = sortGiven(lines.filter(({uploadLabs}) => uploadLabs)).at(-1)?.uploadLabs;
+  return labs?.length === 0 ? undefined : labs;
 }
 
 export function givenWithout(

@@ -5,7 +5,7 @@
  * Read next: journal/given.ts; reports.ts, which records the lines; ./formats/upload.ts.
  */
 import crypto from 'node:crypto';
-import {makeGivenLines, readGivenLines, sortGiven} from '../journal/given';
+import {findAskedLabs, makeGivenLines, readGivenLines, sortGiven} from '../journal/given';
 import type {GivenEntry, GivenLine} from '../journal/given';
 import {journalFile} from '../journal/journal';
 import {listGivenUpgrades, readFormerMemory} from '../journal/upgrade';
@@ -32,12 +32,15 @@ export class ReportMemory implements GivenMarks {
   private readonly formerHashes: ReadonlySet<string>;
   private readonly newEntries = new Map<Person | readonly Person[], NewEntry>();
   private readonly newColumns: string[] = [];
+  private readonly uploadLabs: readonly number[];
   private forgotten: ForgottenFilter | undefined;
 
   constructor(
     private readonly outFolder: string, private readonly grades: ClassGrades,
-    {course, labsRequest}: Pick<ReportContext, 'course' | 'labsRequest'>,
+    {course, labsRequest, uploadLabs = []}:
+      Pick<ReportContext, 'course' | 'labsRequest' | 'uploadLabs'>,
   ) {
+    this.uploadLabs = uploadLabs;
     // The grades of a merge may come from the journals of other folders alone.
     const stored =
       course === undefined ? readGivenLines(journalFile(outFolder)) : grades.journal?.given ?? [];
@@ -93,9 +96,11 @@ export class ReportMemory implements GivenMarks {
 
   /** Returns the lines that the journal lacks. The caller records them. */
   takeLines(): readonly GivenLine[] {
+    const {uploadLabs} = this;
+    const hasOtherLabs = String(uploadLabs) !== String(findAskedLabs(this.lines) ?? []);
     const given = {
       students: [...this.newEntries.values()], columns: this.newColumns.splice(0),
-      ...this.canvasLabs.takeNews(),
+      ...this.canvasLabs.takeNews(), ...hasOtherLabs && {uploadLabs},
     };
     this.newEntries.clear();
     const lines = makeGivenLines(given, [...this.lines, ...this.grades.acts, this.grades.run]);

@@ -28,8 +28,6 @@ interface NotedFile {
 export interface UploadNote {
   readonly [WORKSHEET_FILE]?: NotedFile | undefined;
   readonly [FEEDBACK_FILE]?: Pick<NotedFile, 'labs'> | undefined;
-  /** These labs were named to `course report`. */
-  readonly askedLabs?: readonly number[] | undefined;
   readonly canvasLabs?: LabsNote | undefined;
 }
 
@@ -61,7 +59,6 @@ export function noteUploads(
   const note: UploadNote = {
     [WORKSHEET_FILE]: names.has(WORKSHEET_FILE) ? worksheet : kept[WORKSHEET_FILE],
     [FEEDBACK_FILE]: names.has(FEEDBACK_FILE) ? {labs: zipLabs} : undefined,
-    askedLabs: asked.uploadLabs,
     canvasLabs,
   };
   const text = JSON.stringify(note);
@@ -76,7 +73,6 @@ export function readUploadNote(outFolder: string): UploadNote {
     return {
       [WORKSHEET_FILE]: isThere(WORKSHEET_FILE) ? note[WORKSHEET_FILE] : undefined,
       [FEEDBACK_FILE]: isThere(FEEDBACK_FILE) ? note[FEEDBACK_FILE] : undefined,
-      askedLabs: note.askedLabs,
       canvasLabs: note.canvasLabs,
     };
   } catch {

@@ -4,11 +4,12 @@ import fs from 'node:fs';
 import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {findAskedLabs, readGivenLines} from '../../../harness/instructor/journal/given';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
 import {fixture} from './fixtures';
 
-for (const name of ['6626916c', 'given-1']) {
+for (const name of ['6626916c', 'given-1', 'given-2']) {
   describe(`the course of ${name} that has advised lab 1`, () => {
     let trial: TrialCourse;
 
@@ -21,6 +22,11 @@ for (const name of ['6626916c', 'given-1']) {
     it('leaves lab 1 out of the file for lab 2', async () => {
       for (const id of ['s1', 's2']) trial.handIn(`lab2/${id}`, 5);
       expect(await trial.grade(2, 'lab2')).to.include('(without the unchanged lab 1)');
+    });
+
+    it('knows the labs of its last report, if its journal has them', () => {
+      expect(findAskedLabs(readGivenLines(trial.at('course/results/journal.jsonl'))))
+        .to.deep.equal(name === 'given-2' ? [1] : undefined);
     });
 
     it('takes back a 0 by its journal alone, once it has written reports', async () => {

@@ -1,8 +1,8 @@
 /**
  * Makes the fixture of a course that has advised lab 1 for upload, with a 0 for Max (s3).
  *
- * It has written both canvas.csv and moodle.csv. A third argument keeps the files in which kits
- * before 0.12.0 remembered that.
+ * Its `report 1` has written both canvas.csv and moodle.csv. A third argument keeps the files in
+ * which kits before 0.12.0 remembered that.
  * Read next: ../README.md, which says how to call it; ../gradebooks.long.spec.ts, its reader.
  */
 import path from 'node:path';
@@ -30,6 +30,7 @@ async function makeGradebooksFixture(
   maker.write('course/course.json', JSON.stringify(SETTINGS));
   for (const id of ['s1', 's2']) maker.handInLab1(`lab1/${id}`);
   maker.grade('1', 'lab1', ['--at', '2020-11-09 12:00']);
+  maker.run(['report', '1']);
   await maker.packInto(archive, more);
 }
 
