@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize, itAtFullSize} from '../../full-size';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {runGit, solved, TERM_POLICY} from './mock-github';
@@ -54,14 +55,17 @@ describe('the workflows for a committed download', () => {
   }
 
   /** Commits, runs the workflow, and types its merge command. */
-  function gradeOnGitHub(file: string, lab: string, download: string): void {
+  function gradeOnGitHub(
+    file: string, lab: string, download: string, roster = `lab${lab}.csv`,
+  ): void {
     staff.commit();
-    const inputs = {lab, labs: lab, download, roster: `lab${lab}.csv`};
+    const inputs = {lab, labs: lab, download, roster};
     const {failures, artifacts} = staff.runnerFor(sized(file)).run(inputs);
     expect(failures).to.deep.equal([]);
     const results = path.join(artifacts, 'results');
     const merge = commandInComments(file, ' merge ').replace('lab1', `lab${lab}`);
     const target = staff.at(/\.\.\/[\w-]+/.exec(merge)![0]);
+    removeFolder(target);
     fs.renameSync(fs.existsSync(results) ? results : artifacts, target);
     staff.type(merge);
   }
@@ -107,6 +111,7 @@ describe('the workflows for a committed download', () => {
   });
 
   for (const file of ['github-matrix.yml', 'github-course.yml']) {
+    const isCourse = file === 'github-course.yml';
     const failuresWith = (download: string): string => {
       const inputs = {lab: '1', labs: '1', download};
       return staff.runnerFor(sized(file)).run(inputs).failures[0] ?? '';
@@ -121,11 +126,15 @@ describe('the workflows for a committed download', () => {
       expect(failuresWith(`copies-${file}`)).to.include('git left files out');
     });
 
-    it(`refuse to date a zip by its files: ${file}`, () => {
-      const both = {'ada.zip': zipOf(LAB_1), 'build.zip': zipOf(LAB_1)};
+    it(`do not date a zip by its files: ${file}`, () => {
+      const both = {'cleo.zip': zipOf(LAB_1), 'dan.zip': zipOf(LAB_1)};
       staff.write(`${file}.zip`, Buffer.from(zipSync(both)));
-      staff.commit();
-      expect(failuresWith(`${file}.zip`)).to.match(/only the dates of their .*: ada, build\./);
+      if (isCourse) fs.appendFileSync(staff.at('raft26/students.csv'), 'cleo,Cleo\ndan,Dan\n');
+      gradeOnGitHub(file, '1', `${file}.zip`, '');
+      for (const name of ['cleo', 'dan']) {
+        const grade = staff.readGrade(isCourse ? 'raft26/results' : 'results', name);
+        expect(grade.awaitingTime, name).to.deep.equal([1]);
+      }
     });
   }
 
