@@ -110,7 +110,8 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
       'takes their points', listItems(person => hidden.has(person)),
     ['name is hidden by Moodle', 'names are hidden by Moodle'],
-    'Once Moodle shows the names, run: course report LAB --moodle WORKSHEET')),
+    'Once Moodle shows the names, run: course report LAB --moodle WORKSHEET'))
+      .map(matter => ({...matter, text: `${matter.text}. ${NO_TERM}`})),
     ...listingMatter('Taken off students.csv, and so in no report (put them back' +
       `${adviseConfirming('if they have left,', grades)})`, leavers,
     ['student was taken off students.csv', 'students were taken off students.csv'], IN_TEXT),

@@ -430,6 +430,7 @@ describe('a lab\'s files for upload', () => {
     const moodle = writeWorksheet(1, [{isHidden: true}, {isHidden: true}]);
     await trial.grade(1, 'dl', {moodle});
     expect(readStatus()).to.match(/only its worksheet takes their points.*no grade in doubt/);
+    expect(readStatus()).to.match(/only its worksheet takes their points.*no 0 for missing work/);
     await report({moodle: writeWorksheet(1)});
     expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
     expect(trial.read('results/moodle.csv')).to.match(/Ada Lovelace,8,/);

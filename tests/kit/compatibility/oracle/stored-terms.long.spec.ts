@@ -91,9 +91,12 @@ class StoredTerm {
     const words = ['course', 'status', '--course', this.folder];
     const {out} = await kit.flotilla(words, {now: this.now});
     const items = out.split('\n').filter(line => /no 0 for missing work.* maximum/.test(line));
-    for (const [name, cells] of moved) {
-      expect(items.join('\n'), `${name}: ${cells} -> ${found.get(name)}\n${out}`).to.include(name);
-    }
+    // An item shows ten names, and counts the others.
+    const counted = [...items.join('\n').matchAll(/, and (\d+) more\b/g)]
+      .reduce((sum, [, count]) => sum + Number(count), 0);
+    const unnamed = moved.filter(([name]) => !items.some(item => item.includes(name)))
+      .map(([name, cells]) => `${name}: ${cells} -> ${found.get(name)}`);
+    expect(unnamed.length, `${unnamed.join('\n')}\n${out}`).to.be.at.most(counted);
   }
 
   /** Describes the zeros and the maximum of each sender whom the class list lacks. */
