@@ -22,6 +22,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {changesIn, isRejudged, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPair, StudentPoints} from '../points/point-changes';
+import {STAMP_FILE} from '../reports/report-files';
 import {findGradebook, writeReports} from '../reports/reports';
 import {retryWhileInUse} from '../reports/reports-lock';
 import {FEEDBACK_FILE, readUploadNote} from '../reports/upload-note';
@@ -29,6 +30,7 @@ import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {removeNow} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
 import {courseMatters} from './course-matters';
 import {findUploadMatters} from './gradebook-matters';
@@ -267,6 +269,12 @@ export class CourseChange {
     const {outFolder} = this.reporting;
     const lines = makeAdviceLines(readUploadNote(outFolder).canvasLabs ?? {}, grades);
     if (lines.length === 0 || findGradebook(outFolder) !== 'canvas.csv') return;
-    retryWhileInUse(() => this.journal.recordGiven(lines));
+    try {
+      retryWhileInUse(() => this.journal.recordGiven(lines));
+    } catch (error) {
+      // Without the stamp, `course status` asks for the report that will record these lines.
+      removeNow(path.join(outFolder, STAMP_FILE));
+      throw error;
+    }
   }
 }
