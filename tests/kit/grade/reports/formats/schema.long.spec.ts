@@ -21,7 +21,7 @@ const ONLY_IN_FEEDBACK = [
   'isMasked', 'earlierStage', 'mayBeCappedLater', 'pointsOwed',
 ];
 /** These are fields of the grade itself. The result does have a lateness's `timeZone`. */
-const ONLY_ON_PAGES = ['accounts', 'timeZone', 'isAnonymous', 'isUnlisted'];
+const ONLY_ON_PAGES = ['accounts', 'timeZone', 'isAnonymous', 'isUnlisted', 'notOverdue'];
 
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
   return {...PLAIN, ...changes};
