@@ -75,10 +75,15 @@ describe('direct tests in the grader', () => {
   });
 
   it('are ignored if their search takes too long', async () => {
-    const timers: sinon.SinonStub = sinon.stub(globalThis, 'setTimeout').callThrough();
-    const limit = timers
-      .withArgs(sinon.match.func, 60_000, sinon.match.instanceOf(Error))
-      .callsArgWith(0, new Error('the time is up'));
+    const clock = require('../../../../harness/host/awake-clock') as
+      typeof import('../../../../harness/host/awake-clock');
+    // Other limits are a minute long too.
+    const endsSearch = sinon.match((expire: unknown) => String(expire).includes('the search took'));
+    const limit = sinon.stub(clock, 'startLimit').callThrough()
+      .withArgs(60_000, endsSearch).callsFake((_limitMs, expire) => {
+        expire();
+        return () => undefined;
+      });
     const lab = await gradeWith('throw new Error();').finally(() => sinon.restore());
     expect(limit.callCount).to.equal(1);
     expect(summarize(lab)).to.deep.equal(summarize(withoutThem));
