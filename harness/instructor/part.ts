@@ -21,7 +21,7 @@ export const part: Part = {
     ['harness/instructor/marking'],
     ['harness/instructor'],
   ],
-  needs: ['tutor', 'diagnosis'],
+  needs: ['tutor', 'diagnosis', 'player'],
   addCommands: program => (require('./commands/commands') as typeof import('./commands/commands'))
     .addInstructorsCommands(program),
   service: () => (require('./reports/failure-feedback') as

@@ -3,7 +3,7 @@
  *
  * Promises: keys work wherever the focus is, except in a dialog or a text. They act in the order in
  * which they were pressed, even while a menu is still opening.
- * Read next: player-keys.ts, the table of keys; viewer.js and site/page/player/actions.ts, which
+ * Read next: player-keys.ts, the table of keys; viewer.js and player/page/actions.ts, which
  * describe the two kinds of page.
  */
 'use strict';

@@ -11,7 +11,6 @@ export const part: Part = {
   audience: 'instructors',
   layers: [['harness/site']],
   needs: ['instructor'],
-  service: () => (require('./graded-pages') as typeof import('./graded-pages')).siteParts,
   tests: ['tests/kit/chapters'],
   addCommands: program => program.command('site')
     .description('write a static site in which students do the labs in a browser')

@@ -1,7 +1,7 @@
 /**
  * Makes the pages and scripts of a site from a students' copy.
  *
- * Promises: the scripts hold only files of the copy, of this folder and of packages.
+ * Promises: the scripts hold only files of the copy, of this folder, of the player and of packages.
  * Read next: site-data.ts; site-pages.ts.
  */
 import {build} from 'esbuild';
@@ -11,14 +11,14 @@ import type {CopyFiles} from '../instructor/handout/copy-files';
 import {NotProved} from '../instructor/handout/proof';
 import {writeFiles} from '../instructor/handout/write-copy';
 import {root} from '../host/register.js';
-import {liesIn, toKitPath} from '../parts/kit-files';
+import {toKitPath} from '../parts/kit-files';
 import {recordDemonstrations} from '../tutor/play/model/demonstrations';
 import {removeFolder} from '../system/remove-folder.js';
 import {makeTemporaryFolder} from '../system/temporary-folder';
 import {listChapters} from './chapters/chapter-list';
 import {chapterFiles} from './chapters/chapter-page';
 import {bundleCompiler} from './engine/bundle-typescript';
-import {bundlePlan, bundleWorker} from './engine/bundle-worker';
+import {bundlePlan, bundleWorker, isOfPages} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
 import {withoutRuleTitles} from './engine/untitled-rules';
 import {MODEL_WORKER} from './engine/worker-plans';
@@ -96,7 +96,7 @@ export async function buildSite(
 /** @param bundled absolute paths. @throws NotProved */
 export function refuseInstructorsCode(bundled: readonly string[]): void {
   const leaked = bundled.map(toKitPath)
-    .find(file => !liesIn(file, 'harness/site') && isForInstructors(file));
+    .find(file => !isOfPages(file) && isForInstructors(file));
   if (leaked !== undefined) throw new NotProved(`its scripts would contain ${leaked}`);
 }
 

@@ -5,13 +5,14 @@
  */
 import {keyHint} from '../picture/player-keys';
 import {LEGEND_STYLE, STEPS_STYLE, VIEW_STYLE} from '../picture/view-style';
+import {stageStyle} from '../player/inline-parts';
+import {PAGE_FURNITURE, rulesMarkup, stageMarkup, toolsMarkup} from '../player/page/markup';
 import {constant, html} from '../report/markup';
 import type {SiteChapter} from './chapters/chapter-list';
 import {drawRuleReasons} from './chapters/contents-markup';
 import {framePage, readPageFile} from './page-frame';
 import type {SiteIdentity} from './page-frame';
 import {FIRST_SUGGESTION} from './page/player/first-moves';
-import {PAGE_FURNITURE, rulesMarkup, stageMarkup, toolsMarkup} from './page/player/markup';
 import {OWN_CODE_ADDRESS} from './page/player/own-code-address';
 import type {OpeningPage} from './site-data';
 
@@ -35,8 +36,7 @@ export function indexPage(
 }
 
 export function playerStyle(): string {
-  const own = readPageFile('player/style.css') + readPageFile('player/page.css');
-  return VIEW_STYLE + LEGEND_STYLE + STEPS_STYLE + own;
+  return VIEW_STYLE + LEGEND_STYLE + STEPS_STYLE + stageStyle() + readPageFile('player/page.css');
 }
 
 export function frontPage(

@@ -2,7 +2,8 @@
  * Writes an image of a page as HTML. A figure of a run also carries its recording, for a player.
  *
  * Promises: no image comes from another host. An image that the copy lacks becomes its text.
- * Read next: figure-data.ts; ../page/chapter/chapter-view.ts and ../page/reader.ts, which play it.
+ * Read next: player/figure-data.ts; ../page/chapter/chapter-view.ts and ../page/reader.ts, which
+ * play it.
  */
 import path from 'node:path';
 import zlib from 'node:zlib';

@@ -154,6 +154,11 @@ export async function usesNodeGlobal(file: string): Promise<boolean> {
   return code.includes(NODE_MARK);
 }
 
+/** A site's scripts may contain these files, although no students' copy has them. */
+export function isOfPages(file: string): boolean {
+  return liesIn(file, 'harness/site') || liesIn(file, 'harness/player');
+}
+
 /** Leads imports of the kit's files into the copy, and imports of packages out of it. */
 function fromCopy(copy: string): esbuild.Plugin {
   const setup = (build: esbuild.PluginBuild): void => build.onResolve({filter: /./}, asked => {
@@ -169,7 +174,7 @@ function fromCopy(copy: string): esbuild.Plugin {
     // With one kind for all, a package that is both imported and required is bundled once.
     const kind = 'import-statement';
     if (place === undefined) return build.resolve(name, {kind, resolveDir: root, pluginData: copy});
-    if (liesIn(place, 'harness/site') || liesIn(place, 'tests/kit')) return undefined;
+    if (isOfPages(place) || liesIn(place, 'tests/kit')) return undefined;
     if (Object.hasOwn(REPLACED_FILES, place)) return {path: REPLACED_FILES[place]!};
     if (asked.kind === 'require-call' && TERMINAL_FILES.includes(place)) return {external: true};
     const candidates = listCandidateFiles(place).map(candidate => path.join(copy, candidate));

@@ -7,9 +7,9 @@
  */
 import {InProcessHost} from '../../host/in-process-host';
 import {LEFT_OUT, Reach} from '../../host/reach';
+import type {LiveCommand} from '../../player/live-commands';
 import type {Subject} from '../../scenario/subject';
 import {LiveCluster} from './live-cluster';
-import type {LiveCommand} from './live-messages';
 import {asOwnCode} from './live-report';
 import {postAnswer} from './live-service';
 

@@ -8,6 +8,7 @@ import type {Host} from '../../host/box';
 import {timerAt} from '../../picture/frame';
 import {WEIGHT, cursorAtTime} from '../../picture/timeline';
 import type {DrawnFlight, RunEvent} from '../../picture/timeline';
+import type {LiveCommand, LiveFrame} from '../../player/live-commands';
 import {TOO_LONG, addressOf} from '../../tutor/play/address';
 import {modelSubject} from '../../tutor/play/model/model-subject';
 import {readActs, readStory} from '../../protocols';
@@ -18,7 +19,6 @@ import {nameBySendingTime} from '../../stories/message-names';
 import {durationOfActs} from '../../stories/story';
 import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
-import type {LiveCommand, LiveFrame} from './live-messages';
 import {
   EMPTY_STORY, TIMEOUTS, TIMEOUT_MS_MIN, expectLiveStory, isPageMove, readLiveStory,
   storyWithOwnTimers,

@@ -4,12 +4,13 @@
  * Read next: live-cluster.ts; ../page/player/cluster-link.ts, the other end.
  */
 import {InProcessHost} from '../../host/in-process-host';
+import type {LiveCommand} from '../../player/live-commands';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';
 import {labNumbered} from '../../scenario/labs';
 import {cut} from '../../world/text-layout';
 import {LiveCluster} from './live-cluster';
 import type {OwnCode} from './live-cluster';
-import type {LiveAnswer, LiveCommand} from './live-messages';
+import type {LiveAnswer} from './live-messages';
 import {scope} from './worker-loop';
 
 const INPUTS_PER_SIGN_OF_LIFE = 100;

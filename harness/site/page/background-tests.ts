@@ -5,9 +5,9 @@
  * its own, which an edit or a task of the page ends at once.
  * Read next: progress-panel.ts; test-runner.ts.
  */
+import {reportFailure} from '../../player/page/elements';
 import type {Done, Task} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
-import {reportFailure} from './elements';
 import type {ProgressPanel} from './progress-panel';
 import type {SavedWork} from './saved-work';
 import {TestRunner} from './test-runner';

@@ -17,7 +17,7 @@ import type {Extension} from '@codemirror/state';
 import {EditorView, highlightActiveLine, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter} from '@lezer/highlight';
 import {isForInputMethod} from '../../picture/input-method';
-import {button, byId, showNotice} from './elements';
+import {button, byId, showNotice} from '../../player/page/elements';
 import {showPane} from './panes';
 import {loadPiece} from './pieces';
 import {LineMarks} from './problems/line-marks';

@@ -3,11 +3,11 @@
  *
  * Read next: saved-work.ts; open-work.ts.
  */
+import {button, closeDialog, makeTag, reportFailure, showDialog} from '../../player/page/elements';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import type {StartData} from '../site-data';
 import {SKELETON} from './editor';
 import type {Editor} from './editor';
-import {button, closeDialog, makeTag, reportFailure, showDialog} from './elements';
 import {drawOpenButtons} from './open-work';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';

@@ -4,12 +4,12 @@
  * Read next: open-work.ts; ../../submission/zip-format.ts, which the command line uses too.
  */
 import {utf8ToBytes} from '@noble/hashes/utils.js';
+import {button, makeTag, paragraph, showDialog} from '../../player/page/elements';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import {checksumOf, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
 import {digestEntries} from '../engine/backup-format';
 import type {StartData, Texts} from '../site-data';
-import {button, makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';
 import {zipBackup} from './versions/backup-zip';
 import {readProgress} from './versions/stored-progress';

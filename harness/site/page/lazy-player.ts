@@ -1,13 +1,13 @@
 /**
  * Puts a small player into a page. Its script loads only when the first one is shown.
  *
- * Read next: player/small-player.ts.
+ * Read next: player/page/small-player.ts.
  */
+import {reportFailure} from '../../player/page/elements';
 import {PIECES_GLOBAL} from '../site-data';
-import {reportFailure} from './elements';
 import {loadScriptOnce} from './pieces';
-import type * as smallPlayer from './player/small-player';
-import type {MountedPlayer, SmallPlayerOptions} from './player/small-player';
+import type * as smallPlayer from '../../player/page/small-player';
+import type {MountedPlayer, SmallPlayerOptions} from '../../player/page/small-player';
 
 export type {SmallPlayerOptions};
 export type LazyPlayer = Omit<MountedPlayer, 'playOn'>;

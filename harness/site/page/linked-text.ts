@@ -4,12 +4,12 @@
  * The full report is written for a terminal, so this is how it works on the site.
  * Read next: main.ts, which has the actions.
  */
+import {button, makeTag} from '../../player/page/elements';
+import type {Child} from '../../player/page/elements';
 import {TEST_COMMAND} from '../../progress/command-reader';
 import type {WayName} from '../../progress/ways';
 import type {TestTask} from '../engine/messages';
 import {findSiteCommand} from './commands';
-import {button, makeTag} from './elements';
-import type {Child} from './elements';
 
 export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
 

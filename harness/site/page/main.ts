@@ -4,6 +4,7 @@
  * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
 import {isForInputMethod} from '../../picture/input-method';
+import {byId, closeDialog, reportFailure, showDialog, showNotice} from '../../player/page/elements';
 import {hasShortWay, isShortWayFinished} from '../../progress/way-progress';
 import type {WayName} from '../../progress/ways';
 import type {RecordsByUnit} from '../engine/messages';
@@ -11,7 +12,6 @@ import type {SiteUnit} from '../site-data';
 import {BackgroundTests} from './background-tests';
 import {ConsolePanel} from './console/console-panel';
 import {Editor} from './editor';
-import {byId, closeDialog, reportFailure, showDialog, showNotice} from './elements';
 import {FilesDialog} from './files-dialog';
 import {downloadHandIn} from './hand-in';
 import type {Actions, TestScope} from './linked-text';

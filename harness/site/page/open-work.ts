@@ -5,12 +5,12 @@
  * Read next: versions/zip-plan.ts; ../engine/backup-search.ts and ../../submission/take-zip.ts,
  * which the worker calls.
  */
+import {button, makeTag, paragraph, reportFailure, showDialog} from '../../player/page/elements';
+import type {Child} from '../../player/page/elements';
 import {counted} from '../../world/text-layout';
 import {BYTES_MAX} from '../engine/backup-format';
 import {describeMissingModule} from '../engine/messages';
 import type {Additions, Answer, WorkerRequest} from '../engine/messages';
-import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
-import type {Child} from './elements';
 import {loadEngine} from './engine-pieces';
 import {loadedPiece} from './pieces';
 import type {SavedWork} from './saved-work';

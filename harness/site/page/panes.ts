@@ -5,7 +5,7 @@
  * Read next: style.css.
  */
 import {clamp} from '../../picture/shapes';
-import {byId} from './elements';
+import {byId} from '../../player/page/elements';
 import type {SiteStorage} from './site-storage';
 
 const PANES = ['text', 'code', 'result'] as const;

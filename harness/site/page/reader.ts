@@ -6,14 +6,14 @@
  * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
 import {unpackJson} from '../../picture/unpacked-runs';
+import type {FigureData} from '../../player/figure-data';
+import {button, byId, makeTag, paragraph, reportFailure} from '../../player/page/elements';
+import type {Child} from '../../player/page/elements';
 import {readTestCommand} from '../../progress/command-reader';
-import type {FigureData} from '../chapters/figure-data';
 import {countDiagramColumns} from '../diagram-columns';
 import type {StartData} from '../site-data';
 import {findSiteCommand} from './commands';
 import type {SiteCommand} from './commands';
-import {button, byId, makeTag, paragraph, reportFailure} from './elements';
-import type {Child} from './elements';
 import {showPlayer} from './lazy-player';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';

@@ -4,9 +4,9 @@
  * Promises: the last report stays until the next one begins, so the panel does not flicker.
  * Read next: tests-panel.ts.
  */
+import {byId} from '../../player/page/elements';
 import {legibleText} from '../../report/markup';
 import type {TestVerdict} from '../engine/messages';
-import {byId} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 

@@ -3,7 +3,7 @@
  *
  * Read next: labs.html; panes.ts.
  */
-import {byId} from './elements';
+import {byId} from '../../player/page/elements';
 import {showPane} from './panes';
 
 const TABS = ['problem', 'steps', 'console', 'output'] as const;

@@ -5,12 +5,12 @@
  * briefly for the type checker: if it finds errors later, they start again with those.
  * Read next: problems/result-cards.ts; report-view.ts; test-runner.ts.
  */
+import {button, byId} from '../../player/page/elements';
 import type {TypeErrorLine} from '../../report/report-ending';
 import {describeStoppedTest} from '../../report/slow-notice';
 import {counted} from '../../world/text-layout';
 import type {Answer, Done, Picture, PlannedTest, TestVerdict} from '../engine/messages';
 import type {ProblemCard} from '../engine/problem-cards';
-import {button, byId} from './elements';
 import {linkText} from './linked-text';
 import type {Actions, TestScope} from './linked-text';
 import type {Card, CardActions} from './problems/card';

@@ -9,12 +9,12 @@ import type {CompletionContext, CompletionResult} from '@codemirror/autocomplete
 import {linter} from '@codemirror/lint';
 import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
+import {makeTag, showNotice} from '../../player/page/elements';
 import {codeReader, quotePlace} from '../../report/code-quote';
 import type {TypeErrorLine} from '../../report/report-ending';
 import {explainSyntaxError} from '../../scenario/syntax-error';
 import {typeErrorHint, withoutPromiseAdvice} from '../../scenario/type-error-hint';
 import type {SiteUnit, Texts} from '../site-data';
-import {makeTag, showNotice} from './elements';
 import {connectionIsFree} from './engine-worker';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';

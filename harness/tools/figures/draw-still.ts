@@ -16,10 +16,10 @@ import {diagramHeights, diagramUpTo, drawTimeDiagram} from '../../picture/time-d
 import {
   DAY_COLOURS, FIGURE_STYLE, NIGHT_COLOURS, VIEW_STYLE,
 } from '../../picture/view-style';
+import {Commentator} from '../../player/commentary/commentator';
 import {constant, html} from '../../report/markup';
 import type {Content} from '../../report/markup';
-import type {FigureData} from '../../site/chapters/figure-data';
-import {Commentator} from '../../site/engine/commentary/commentator';
+import type {FigureData} from '../../player/figure-data';
 import type {Drawing} from './figure';
 import {SKETCH_STYLE} from './sketch';
 

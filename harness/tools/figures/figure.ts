@@ -4,9 +4,9 @@
  * tests/kit/chapters/figures.long.spec.ts checks the figures, and draws them with UPDATE_GOLDENS=1.
  * Read next: moment.ts; sketch.ts.
  */
-import type {FigureView, Notes} from '../../site/chapters/figure-data';
 import type {Markup} from '../../report/markup';
 import type {Mutant} from '../../../tests/kit/mutants/mutant';
+import type {FigureView, Notes} from '../../player/figure-data';
 import type {DiagramWording} from './diagram-rows';
 import type {Extension} from './extensions';
 import type {Moment} from './moment';

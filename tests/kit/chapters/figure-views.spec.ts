@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {drawTimeDiagram} from '../../../harness/picture/time-diagram';
 import {ARRIVED} from '../../../harness/picture/timeline';
-import type {FigureData} from '../../../harness/site/chapters/figure-data';
+import type {FigureData} from '../../../harness/player/figure-data';
 import {drawStill} from '../../../harness/tools/figures/draw-still';
 
 function readRecording(folder: string, name: string): FigureData {

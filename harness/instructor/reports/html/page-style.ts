@@ -3,7 +3,7 @@
  *
  * Promises: text has a contrast of 4.5 to 1, by day and by night. Colours only repeat what marks
  * and words say.
- * Read next: site/page/frame.css; class/class-style.ts; student/student-style.ts.
+ * Read next: player/page/frame.css; class/class-style.ts; student/student-style.ts.
  */
 const TEXT = `
 :root { --ran: #fffaeb; --wrote: #fff1cc; --staff: #f1edfb; }

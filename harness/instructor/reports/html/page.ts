@@ -4,14 +4,14 @@
  * Promises: a page needs no script, no network and no other file. Its Content-Security-Policy
  * allows only the kit's own scripts, by their hashes, and pictures that are in the page. So even
  * HTML that slipped through could neither run nor call home.
- * Read next: page-style.ts; site-parts.ts.
+ * Read next: page-style.ts; player/inline-parts.ts.
  */
 import crypto from 'node:crypto';
 import {DAY_COLOURS, NIGHT_COLOURS} from '../../../picture/view-style';
+import {frameStyle, playerScript} from '../../../player/inline-parts';
 import type {Content} from './markup';
 import {constant, html, legibleText, NOTHING} from './markup';
 import {PAGE_STYLE} from './page-style';
-import {frameStyle, playerScript} from './site-parts';
 
 export interface Page {
   readonly title: string;

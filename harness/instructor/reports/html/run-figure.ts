@@ -2,7 +2,7 @@
  * The run of a failure: a still picture, which the site's player replaces if scripts are on.
  *
  * The picture is an image, in which a browser runs no script, follows no link and loads nothing.
- * Read next: site/page/player/graded-player.ts; ../graded-cards.ts, which makes both.
+ * Read next: player/page/graded-player.ts; ../graded-cards.ts, which makes both.
  */
 import type {ScenarioGrade} from '../../points/grade';
 import {CLAIM_LENGTH_MAX} from '../remarks';

@@ -5,9 +5,10 @@
  */
 import {prefersStills} from '../../../picture/reduced-motion';
 import {unpackJson} from '../../../picture/unpacked-runs';
-import type {FigureData} from '../../chapters/figure-data';
-import {makeTag} from '../elements';
-import {mountPlayer} from '../player/small-player';
+import type {FigureData} from '../../../player/figure-data';
+import {makeTag} from '../../../player/page/elements';
+import {mountPlayer} from '../../../player/page/small-player';
+import {connectToModel} from '../player/cluster-link';
 import {SiteStorage} from '../site-storage';
 import {StoredPredictions} from '../stored-predictions';
 import {startPrediction} from './prediction-form';
@@ -74,5 +75,5 @@ function showOutcome(
 function playInPlace(figure: HTMLElement, data: FigureData): ReturnType<typeof mountPlayer> {
   const element = makeTag('div', {className: 'moving-picture'});
   figure.append(element);
-  return mountPlayer(element, {runs: [data], step: data.step, figure: data});
+  return mountPlayer(element, {runs: [data], step: data.step, figure: data, connectToModel});
 }

@@ -5,7 +5,7 @@
  * its words, because a course may put the choices in another order.
  * Read next: ../../chapters/chapter-markup.ts, which has the elements.
  */
-import {button, makeTag} from '../elements';
+import {button, makeTag} from '../../../player/page/elements';
 import type {StoredPredictions} from '../stored-predictions';
 
 /** This is called once, when the answer comes into sight. A remembered answer is not new. */

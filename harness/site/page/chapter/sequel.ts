@@ -5,7 +5,7 @@
  * skips, scrolls past the choices, finds a word in them, follows a link past them, or prints.
  * Read next: ../../chapters/chapter-markup.ts, which has the elements; ../../chapters/chapter.css.
  */
-import {button, makeTag} from '../elements';
+import {button, makeTag} from '../../../player/page/elements';
 
 /** Returns the function that shows the sequel. */
 export function holdSequel(prediction: HTMLElement): () => void {

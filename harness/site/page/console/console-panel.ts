@@ -4,13 +4,15 @@
  * Promises: each run has a new worker, so it can neither delay nor change a verdict.
  * Read next: console-run.ts; test-prints.ts; ../../engine/console/run-file.ts.
  */
+import {
+  button, byId, closeDialog, makeTag, paragraph, reportFailure,
+} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {legibleText} from '../../../report/markup';
 import {isTestSource} from '../../../system/source-names';
 import type {Answer, Task} from '../../engine/messages';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
-import {button, byId, closeDialog, makeTag, paragraph, reportFailure} from '../elements';
-import type {Child} from '../elements';
 import {linkText} from '../linked-text';
 import type {Actions, TestScope} from '../linked-text';
 import {labelResultTab, showResultTab} from '../result-tabs';

@@ -3,10 +3,10 @@
  *
  * Read next: console-panel.ts; ../../engine/console/run-file.ts.
  */
+import {button, makeTag} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import type {OwnTestResult} from '../../engine/console/console-messages';
 import type {Answer, Picture} from '../../engine/messages';
-import {button, makeTag} from '../elements';
-import type {Child} from '../elements';
 import {openLargePicture} from '../problems/large-picture';
 import {PrintsView} from './test-prints';
 

@@ -3,10 +3,10 @@
  *
  * Read next: ../../engine/console/printing-host.ts; console-panel.ts.
  */
+import {makeTag} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {counted} from '../../../world/text-layout';
 import type {PrintedLine, TestPrints} from '../../engine/console/console-messages';
-import {makeTag} from '../elements';
-import type {Child} from '../elements';
 
 /** Later tests start folded, because many lines would slow down typing. */
 const OPEN_LINES_MAX = 200;

@@ -3,10 +3,10 @@
  *
  * A rule counts if a server has gone against it before the damage, and if the visitor's own run has
  * led there. A link that opens at the damage ticks nothing.
- * Read next: rule-list.ts; ../../engine/commentary/sentences.ts, which notices the breaches.
+ * Read next: rule-list.ts; player/commentary/sentences.ts, which notices the breaches.
  */
+import type {LiveCommand, LiveFrame} from '../../../player/live-commands';
 import {MODEL_RULES} from '../../../tutor/play/model/rules';
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import type {BrowserStorage} from '../versions/mirrored-storage';
 import {tryStorage} from '../versions/mirrored-storage';
 

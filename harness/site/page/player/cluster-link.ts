@@ -5,7 +5,8 @@
  * sentence for the visitor. After a hang, the next command gets a new worker with the same run.
  * Read next: ../../engine/live-messages.ts; cluster-worker.ts.
  */
-import type {LiveCommand, LiveFrame, OwnCodeRequest} from '../../engine/live-messages';
+import type {ClusterLink, LiveCommand, LiveFrame} from '../../../player/live-commands';
+import type {OwnCodeRequest} from '../../engine/live-messages';
 import {SILENCE_MS_MAX} from '../../engine/messages';
 import {chooseLibraries, loadEngine} from '../engine-pieces';
 import {loadPiece} from '../pieces';
@@ -13,11 +14,6 @@ import {readEditedTexts} from '../saved-work';
 import {SiteStorage} from '../site-storage';
 import {ClusterWorker} from './cluster-worker';
 import type {Reply} from './cluster-worker';
-
-export interface ClusterLink {
-  send(command: LiveCommand): Promise<LiveFrame>;
-  end(): void;
-}
 
 export async function connectToModel(): Promise<ClusterLink> {
   return new WorkerLink(await loadPiece('live')).connect();

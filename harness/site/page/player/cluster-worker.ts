@@ -3,7 +3,8 @@
  *
  * Read next: cluster-link.ts; ../../engine/live-service.ts, the other end.
  */
-import type {LiveAnswer, LiveCommand, OwnCodeRequest} from '../../engine/live-messages';
+import type {LiveCommand} from '../../../player/live-commands';
+import type {LiveAnswer, OwnCodeRequest} from '../../engine/live-messages';
 import {SealedWorker} from '../sealed-worker';
 
 const TICK_MS = 1_000;

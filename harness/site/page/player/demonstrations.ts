@@ -3,9 +3,9 @@
  *
  * Read next: ../../../tutor/play/model/demonstrations.ts.
  */
+import {FilmShow} from '../../../player/page/film-show';
 import {MODEL_RULES} from '../../../tutor/play/model/rules';
 import {loadPiece} from '../pieces';
-import {FilmShow} from './film-show';
 
 export const DEMONSTRATION_ADDRESS = 'break-';
 

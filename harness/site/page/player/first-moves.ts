@@ -6,9 +6,9 @@
  */
 import {cutLinksAt} from '../../../picture/frame';
 import {cursorAtTime} from '../../../picture/timeline';
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
-import {MOVES, linesToWrite, readStates} from './moves';
-import type {Move} from './moves';
+import type {LiveCommand, LiveFrame} from '../../../player/live-commands';
+import {MOVES, linesToWrite, readStates} from '../../../player/page/moves';
+import type {Move} from '../../../player/page/moves';
 
 /** Every visitor sees the same first run. Its first election has one candidate. */
 export const FIRST_SEED = 5;

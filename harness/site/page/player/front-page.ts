@@ -7,17 +7,19 @@
  * Read next: guide.ts; large-player.ts; ../../site-pages.ts, which has the page's elements.
  */
 import {prefersStills} from '../../../picture/reduced-motion';
+import type {LiveCommand, TimerOwner} from '../../../player/live-commands';
+import {listClusterActions} from '../../../player/page/actions';
 import {SITUATIONS} from '../../situations';
-import type {LiveCommand, TimerOwner} from '../../engine/live-messages';
-import {byId, clearNotice, makeTag, paragraph, showDialog, showNotice} from '../elements';
-import {listClusterActions} from './actions';
+import {
+  byId, clearNotice, makeTag, paragraph, showDialog, showNotice,
+} from '../../../player/page/elements';
+import {FilmShow} from '../../../player/page/film-show';
+import {LiveShow} from '../../../player/page/live-show';
 import {connectToOwnCode} from './cluster-link';
 import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
-import {FilmShow} from './film-show';
 import {FIRST_SEED, listOpeningCommands} from './first-moves';
 import {Guide} from './guide';
 import {LargePlayer} from './large-player';
-import {LiveShow} from './live-show';
 import {OWN_CODE_ADDRESS} from './own-code-address';
 import {OwnCodePanel} from './own-code-panel';
 

@@ -4,11 +4,11 @@
  * Promises: once the visitor has all controls, a reload keeps them. A new visit is guided again.
  * Read next: first-moves.ts; guide.css, which hides the other controls.
  */
-import {byId} from '../elements';
+import {byId} from '../../../player/page/elements';
+import type {Player} from '../../../player/page/player';
 import {readEditedTexts} from '../saved-work';
 import {SiteStorage} from '../site-storage';
 import {isUntouchedOpening, isWaitingForTimeout, suggestMove} from './first-moves';
-import type {Player} from './player';
 
 /** The entry in the browser's history has this state after the guide has ended. */
 const ENDED = 'all controls';

@@ -4,14 +4,14 @@
  * Promises: a page whose storage is blocked or damaged starts afresh too.
  * Read next: large-player.ts.
  */
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
+import type {LiveCommand, LiveFrame} from '../../../player/live-commands';
+import {FilmShow} from '../../../player/page/film-show';
+import {LiveShow} from '../../../player/page/live-show';
+import type {LiveWords} from '../../../player/page/live-show';
+import type {Player} from '../../../player/page/player';
+import type {Show} from '../../../player/page/scene';
 import {tryStorage} from '../versions/mirrored-storage';
 import {connectToOwnCode} from './cluster-link';
-import {FilmShow} from './film-show';
-import {LiveShow} from './live-show';
-import type {LiveWords} from './live-show';
-import type {Player} from './player';
-import type {Show} from './scene';
 
 interface KeptFilm {
   readonly name: string;

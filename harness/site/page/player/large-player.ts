@@ -1,28 +1,30 @@
 /**
  * The player that fills a page, with its rules, situations, keys, links and Present mode.
  *
- * Read next: front-page.ts and lecture-view.ts, which give it its first show; player.ts.
+ * Read next: front-page.ts and lecture-view.ts, which give it its first show;
+ * player/page/player.ts.
  */
 import type {PlayerActions} from '../../../picture/player-keys';
+import type {LiveCommand, LiveFrame} from '../../../player/live-commands';
+import {controlPlayer, listClusterActions} from '../../../player/page/actions';
+import type {Controls} from '../../../player/page/actions';
 import {SITUATIONS, situationStory} from '../../situations';
 import type {Situation} from '../../situations';
 import {MODEL_RULES} from '../../../tutor/play/model/rules';
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
-import {byId, makeTag, paragraph, showDialog, showNotice} from '../elements';
 import {siteTop} from '../hosting/site-scripts';
 import {challengesKey, tryStorage} from '../site-storage';
-import {controlPlayer, listClusterActions} from './actions';
-import type {Controls} from './actions';
+import {byId, makeTag, paragraph, showDialog, showNotice} from '../../../player/page/elements';
+import {FilmShow} from '../../../player/page/film-show';
+import type {LiveShow} from '../../../player/page/live-show';
+import {Player} from '../../../player/page/player';
+import type {PlayerListeners} from '../../../player/page/player';
+import type {Scene} from '../../../player/page/scene';
 import {Challenges} from './challenges';
+import {connectToModel} from './cluster-link';
 import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
-import {FilmShow} from './film-show';
 import {KeptShows} from './kept-shows';
-import type {LiveShow} from './live-show';
-import {Player} from './player';
-import type {PlayerListeners} from './player';
 import {RuleList} from './rule-list';
 import type {RuleListeners} from './rule-list';
-import type {Scene} from './scene';
 
 const PRESENTING_KEY = 'flotilla-presenting';
 
@@ -42,7 +44,7 @@ export class LargePlayer implements RuleListeners {
       onDraw: scene => this.onDraw(scene),
       onFrame: (frame, command) => this.onFrame(frame, command),
       onTrouble: showNotice,
-    });
+    }, connectToModel);
     this.kept = new KeptShows(this.player);
     this.controls = controlPlayer(this.player, document.documentElement, {
       ...listClusterActions(this.player),

@@ -5,12 +5,14 @@
  * Read next: large-player.ts; ../../lectures/step-address.ts; ../../lectures/lecture-page.ts.
  */
 import {unpackRuns} from '../../../picture/unpacked-runs';
+import {
+  button, byId, clearNotice, makeTag, paragraph, showDialog, showNotice,
+} from '../../../player/page/elements';
+import {FilmShow} from '../../../player/page/film-show';
 import {html} from '../../../report/markup';
 import {readStepAddress, writeStepAddress} from '../../lectures/step-address';
-import {button, byId, clearNotice, makeTag, paragraph, showDialog, showNotice} from '../elements';
 import {tryStorage} from '../versions/mirrored-storage';
 import {loadDemonstration} from './demonstrations';
-import {FilmShow} from './film-show';
 import {LargePlayer, copyText} from './large-player';
 
 const LECTURE = 'lecture';

@@ -2,17 +2,20 @@
  * The player's script. It starts the front page, a lecture or a chapter. Any page can also get
  * small players from it.
  *
- * Read next: front-page.ts; lecture-view.ts; small-player.ts.
+ * Read next: front-page.ts; lecture-view.ts; player/page/small-player.ts.
  */
+import {reportFailure} from '../../../player/page/elements';
+import {mountPlayer} from '../../../player/page/small-player';
 import {PIECES_GLOBAL} from '../../site-data';
 import {startChapter} from '../chapter/chapter-view';
-import {reportFailure} from '../elements';
+import {connectToModel} from './cluster-link';
 import {FrontPage} from './front-page';
 import {LectureView} from './lecture-view';
-import {mountPlayer} from './small-player';
 
+const player: {mountPlayer: typeof mountPlayer} =
+  {mountPlayer: (element, options) => mountPlayer(element, {...options, connectToModel})};
 const pieces: unknown = Reflect.get(globalThis, PIECES_GLOBAL);
-Reflect.set(globalThis, PIECES_GLOBAL, Object.assign(pieces ?? {}, {player: {mountPlayer}}));
+Reflect.set(globalThis, PIECES_GLOBAL, Object.assign(pieces ?? {}, {player}));
 
 const page = document.querySelector<HTMLElement>('main')?.dataset['page'];
 if (page === 'front') new FrontPage().start();

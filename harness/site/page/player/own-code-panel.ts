@@ -6,14 +6,14 @@
  */
 import {stateAt} from '../../../picture/frame';
 import {cursorAtTime} from '../../../picture/timeline';
+import type {WriteWait} from '../../../player/commentary/write-timer';
 import type {UnitRecord} from '../../../progress/records';
 import {standingOf} from '../../../progress/standing';
 import {WEAKNESSES_PAGE} from '../../../progress/ways';
 import {legibleText} from '../../../report/markup';
-import type {WriteWait} from '../../engine/commentary/write-timer';
-import type {LiveFrame, TimerOwner} from '../../engine/live-messages';
-import {button, byId, makeTag, paragraph, showDialog} from '../elements';
-import type {Child} from '../elements';
+import type {LiveFrame, TimerOwner} from '../../../player/live-commands';
+import {button, byId, makeTag, paragraph, showDialog} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {loadPiece} from '../pieces';
 import {RECORD, SiteStorage, tryStorage} from '../site-storage';
 

@@ -3,8 +3,8 @@
  *
  * Read next: challenges.ts, which decides about the ticks; ../../../tutor/play/model/rules.ts.
  */
+import {button, byId, makeTag} from '../../../player/page/elements';
 import {MODEL_RULES} from '../../../tutor/play/model/rules';
-import {button, byId, makeTag} from '../elements';
 
 export interface RuleListeners {
   flipSwitch(rule: string, position: 'on' | 'off'): void;

@@ -5,7 +5,7 @@
  * quoted line is in sight too, if smaller type is enough for that.
  * Read next: card.ts; problems.css.
  */
-import {byId, makeTag} from '../elements';
+import {byId, makeTag} from '../../../player/page/elements';
 import {labelResultTab} from '../result-tabs';
 import type {Card} from './card';
 

@@ -3,13 +3,13 @@
  *
  * Read next: failure-card.ts; status-cards.ts; card-pane.ts, which shows a card.
  */
+import {button, makeTag, paragraph} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {quoteLines} from '../../../report/code-quote';
 import type {CodeQuote} from '../../../report/code-quote';
 import {legibleText} from '../../../report/markup';
 import type {CodePlace} from '../../../report/failure-card';
 import type {SiteUnit} from '../../site-data';
-import {button, makeTag, paragraph} from '../elements';
-import type {Child} from '../elements';
 import type {Actions} from '../linked-text';
 import {prose, untranslated} from './prose';
 

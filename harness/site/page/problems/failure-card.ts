@@ -3,10 +3,10 @@
  *
  * Read next: ../../engine/problem-cards.ts, which makes its data.
  */
+import {button, makeTag, paragraph} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {counted} from '../../../world/text-layout';
 import type {ProblemCard} from '../../engine/problem-cards';
-import {button, makeTag, paragraph} from '../elements';
-import type {Child} from '../elements';
 import {labelledText, labLink, placeButton, placeLinks, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';

@@ -1,9 +1,9 @@
 /**
  * Opens a run or a lecture in a large dialog, with its logs and legends.
  *
- * Read next: ../player/small-player.ts, which plays it.
+ * Read next: player/page/small-player.ts, which plays it.
  */
-import {byId, makeTag, showDialog} from '../elements';
+import {byId, makeTag, showDialog} from '../../../player/page/elements';
 import {showPlayer} from '../lazy-player';
 import type {SmallPlayerOptions} from '../lazy-player';
 import {loadPiece} from '../pieces';

@@ -4,9 +4,9 @@
  * Read next: failure-card.ts.
  */
 import {NAME_OR_VALUE, QUOTED_CODE} from '../../../picture/panels';
+import {makeTag} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {legibleText} from '../../../report/markup';
-import {makeTag} from '../elements';
-import type {Child} from '../elements';
 
 /** Marks names and code, so that a browser does not translate them. */
 export function prose(text: string): readonly Child[] {

@@ -3,11 +3,11 @@
  *
  * Read next: card-pane.ts; run-view.ts.
  */
+import {button, byId, makeTag} from '../../../player/page/elements';
 import {isSamePlace} from '../../../report/code-quote';
 import type {TypeErrorLine} from '../../../report/report-ending';
 import type {Picture} from '../../engine/messages';
 import type {ProblemCard} from '../../engine/problem-cards';
-import {button, byId, makeTag} from '../elements';
 import {labelledText} from './card';
 import type {Card, CardActions} from './card';
 import {CardPane} from './card-pane';

@@ -3,17 +3,17 @@
  *
  * Promises: lines are looked up only once the student explores the run, and never after an edit.
  * A card has no picture but that of its own run.
- * Read next: step-list.ts; line-marks.ts; ../player/small-player.ts.
+ * Read next: step-list.ts; line-marks.ts; player/page/small-player.ts.
  */
 import {listEvents} from '../../../picture/listed-events';
 import {showsCluster} from '../../../picture/timeline';
+import {byId, makeTag, showDialog} from '../../../player/page/elements';
 import {eventAddress} from '../../engine/event-address';
 import type {EventAddress} from '../../engine/event-address';
 import {isLastAnswer} from '../../engine/messages';
 import type {Picture} from '../../engine/messages';
 import type {CodePlace} from '../../../report/failure-card';
 import type {RanLine} from '../../engine/step-lines';
-import {byId, makeTag, showDialog} from '../elements';
 import {showPlayer} from '../lazy-player';
 import type {LazyPlayer} from '../lazy-player';
 import type {Actions} from '../linked-text';

@@ -3,12 +3,12 @@
  *
  * Read next: ../tests-panel.ts, which chooses among them.
  */
+import {makeTag, paragraph} from '../../../player/page/elements';
 import type {Standing} from '../../../progress/standing';
 import type {TypeErrorLine} from '../../../report/report-ending';
 import type {NotWrittenYet} from '../../../scenario/outcome';
 import {counted} from '../../../world/text-layout';
 import type {TestVerdict} from '../../engine/messages';
-import {makeTag, paragraph} from '../elements';
 import {describePoints} from '../steps/course-map';
 import {labelledText, labLink, placeButton, quotedCode} from './card';
 import type {Card, CardActions} from './card';

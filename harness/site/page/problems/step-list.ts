@@ -7,9 +7,9 @@
 import {timeText} from '../../../picture/shapes';
 import {stepWords} from '../../../picture/steps';
 import type {RunEvent} from '../../../picture/timeline';
+import {button, byId, makeTag, paragraph} from '../../../player/page/elements';
 import {groupedBy} from '../../../system/grouped-by';
 import type {RanLine} from '../../engine/step-lines';
-import {button, byId, makeTag, paragraph} from '../elements';
 import {placeLinks} from './card';
 import type {CardActions} from './card';
 import {mainLine} from './line-marks';

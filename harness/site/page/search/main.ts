@@ -4,11 +4,11 @@
  * Read next: opener.ts, which has opened the dialog; ../../search/passage-index.ts.
  */
 import {isForInputMethod} from '../../../picture/input-method';
+import {byId, makeTag} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import type {TextPiece} from '../../search/excerpt';
 import {PassageIndex} from '../../search/passage-index';
 import type {Findings, Hit} from '../../search/passage-index';
-import {byId, makeTag} from '../elements';
-import type {Child} from '../elements';
 import {siteTop} from '../hosting/site-scripts';
 import {loadedPiece} from '../pieces';
 

@@ -6,7 +6,7 @@
  * Read next: dialog.html; main.ts.
  */
 import {isForInputMethod} from '../../../picture/input-method';
-import {byId} from '../elements';
+import {byId} from '../../../player/page/elements';
 import {loadScriptOnce} from '../pieces';
 import {tryStorage} from '../versions/mirrored-storage';
 

@@ -3,12 +3,12 @@
  *
  * Read next: ../../../progress/standing.ts, which `flotilla status` uses too.
  */
+import {closeDialog, makeTag, paragraph} from '../../../player/page/elements';
 import {sumPoints} from '../../../progress/standing';
 import type {Standing} from '../../../progress/standing';
 import {stepGainInWords} from '../../../scenario/step-point-words';
 import {counted} from '../../../world/text-layout';
 import type {SiteUnit, StartData} from '../../site-data';
-import {closeDialog, makeTag, paragraph} from '../elements';
 import type {WayChoice} from '../way-choice';
 import {drawMark, markScreen} from './marks';
 import type {SiteStanding} from './marks';

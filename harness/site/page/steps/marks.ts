@@ -3,9 +3,9 @@
  *
  * Read next: step-tests.ts; course-map.ts.
  */
+import {makeTag} from '../../../player/page/elements';
 import type {Standing} from '../../../progress/standing';
 import {PREDICTING_STEP} from '../../../progress/units';
-import {makeTag} from '../elements';
 import {ENDING, hasOwnTests} from './screens';
 import type {Screen} from './screens';
 

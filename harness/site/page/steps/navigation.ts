@@ -5,10 +5,12 @@
  * left it, or of a page with an optional heading (`#HANDOUT.md:handing-in`).
  * Read next: screens.ts; ../reader.ts; step-target.ts.
  */
+import {
+  byId, closeDialog, paragraph, reportFailure, showNotice,
+} from '../../../player/page/elements';
 import type {SiteUnit, StartData} from '../../site-data';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
-import {byId, closeDialog, paragraph, reportFailure, showNotice} from '../elements';
 import {NEWER_RELEASE} from '../hosting/site-scripts';
 import type {Actions, TestScope} from '../linked-text';
 import {layOutPanes, showPane} from '../panes';

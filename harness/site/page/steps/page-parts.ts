@@ -4,7 +4,7 @@
  * Promises: every paragraph of the page is on some screen.
  * Read next: ../../lab-pages.ts, which made the HTML; ../reader.ts.
  */
-import {makeTag} from '../elements';
+import {makeTag} from '../../../player/page/elements';
 import {ENDING} from './screens';
 import type {Screen} from './screens';
 

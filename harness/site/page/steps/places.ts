@@ -3,9 +3,9 @@
  *
  * Read next: navigation.ts.
  */
+import {byId} from '../../../player/page/elements';
 import type {SiteUnit} from '../../site-data';
 import type {Editor, EditorPlace} from '../editor';
-import {byId} from '../elements';
 import {showPane, shownPane} from '../panes';
 import type {Pane} from '../panes';
 import {LAST_LAB, LAST_SCREEN} from '../site-storage';

@@ -3,7 +3,7 @@
  *
  * Read next: route.ts; course-map.ts.
  */
-import {byId, makeTag} from '../elements';
+import {byId, makeTag} from '../../../player/page/elements';
 import type {CourseState} from './course-map';
 import {MARKS, markScreen} from './marks';
 import type {SiteStanding} from './marks';

@@ -4,14 +4,14 @@
  * Promises: it takes nothing away from the card below it.
  * Read next: ../../../progress/step-words.ts.
  */
+import {byId, makeTag} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {nextOf} from '../../../progress/next';
 import {
   describeBrokenStep, describeFailure, describeStepsLeftOpen, listSteps,
 } from '../../../progress/step-words';
 import {canStayOpen} from '../../../progress/units';
 import {isShortWayFinished} from '../../../progress/way-progress';
-import {byId, makeTag} from '../elements';
-import type {Child} from '../elements';
 import {prose} from '../problems/prose';
 import type {CourseState} from './course-map';
 import {markScreen} from './marks';

@@ -4,8 +4,8 @@
  * Promises: rows keep their places from run to run. A mark from before the last edit is pale.
  * Read next: ../tests-panel.ts, which runs them.
  */
+import {byId, makeTag} from '../../../player/page/elements';
 import type {PlannedTest, TestVerdict} from '../../engine/messages';
-import {byId, makeTag} from '../elements';
 import {drawMark} from './marks';
 import type {MarkName} from './marks';
 

@@ -3,6 +3,8 @@
  *
  * Read next: ../way-choice.ts; route.ts; ../../../progress/way-progress.ts.
  */
+import {button, byId, closeDialog, makeTag, paragraph} from '../../../player/page/elements';
+import type {Child} from '../../../player/page/elements';
 import {nextOf} from '../../../progress/next';
 import {sumPoints} from '../../../progress/standing';
 import {
@@ -11,8 +13,6 @@ import {
 import {SHORT_WAY, WEAKNESSES_PAGE} from '../../../progress/ways';
 import type {WayName} from '../../../progress/ways';
 import {counted} from '../../../world/text-layout';
-import {button, byId, closeDialog, makeTag, paragraph} from '../elements';
-import type {Child} from '../elements';
 import {NAMES_BY_WAY} from '../way-choice';
 import type {WayChoice} from '../way-choice';
 import type {CourseState} from './course-map';

@@ -4,7 +4,7 @@
  * Read next: versions-dialog.ts.
  */
 import {structuredPatch} from 'diff';
-import {makeTag} from '../elements';
+import {makeTag} from '../../../player/page/elements';
 
 /** The search for more differences than this would freeze the page. */
 const CHANGED_LINES_MAX = 2000;

@@ -3,9 +3,9 @@
  *
  * Read next: mirrored-storage.ts; versions-dialog.ts.
  */
+import {button, byId, showNotice} from '../../../player/page/elements';
 import {FILE_BYTES_MOST} from '../../../submission/names-and-sizes';
 import {counted} from '../../../world/text-layout';
-import {button, byId, showNotice} from '../elements';
 import {downloadBackup} from '../hand-in';
 import type {SavedWork} from '../saved-work';
 import {FILE, isVersionKey} from './mirrored-storage';

@@ -3,9 +3,9 @@
  *
  * Read next: version-store.ts; difference-view.ts.
  */
+import {button, closeDialog, makeTag, paragraph, showDialog} from '../../../player/page/elements';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
-import {button, closeDialog, makeTag, paragraph, showDialog} from '../elements';
 import {downloadBackup} from '../hand-in';
 import {drawOpenButtons} from '../open-work';
 import type {SavedWork} from '../saved-work';

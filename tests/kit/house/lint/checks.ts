@@ -24,8 +24,10 @@ const CHECKED_PROJECTS: readonly KitPath[] =
   ['tsconfig.json', 'tests/kit/house/lint/tsconfig.rules.json'];
 
 /** These pages have the types of a browser, which no other code may use. */
-const PAGE_PROJECTS: readonly KitPath[] =
-  ['harness/site/page/tsconfig.json', 'harness/instructor/marking/browser/tsconfig.json'];
+const PAGE_PROJECTS: readonly KitPath[] = [
+  'harness/player/page/tsconfig.json', 'harness/site/page/tsconfig.json',
+  'harness/instructor/marking/browser/tsconfig.json',
+];
 
 /** This has JavaScript for Node.js, and every other script that no project names. */
 export const SCRIPTS_PROJECT = 'jsconfig.json';

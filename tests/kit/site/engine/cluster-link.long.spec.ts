@@ -7,7 +7,7 @@ import type {Browser, Page} from 'playwright-core';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import type {LiveCommand, LiveFrame} from '../../../../harness/site/engine/live-messages';
+import type {LiveCommand, LiveFrame} from '../../../../harness/player/live-commands';
 import {SILENCE_MS_MAX} from '../../../../harness/site/engine/messages';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {eventually} from '../../waiting';

@@ -3,9 +3,9 @@ import type {Host} from '../../../../harness/host/box';
 import {entriesByIndex, messagesAt, stateAt, timerAt} from '../../../../harness/picture/frame';
 import type {MessageInFlight} from '../../../../harness/picture/frame';
 import {cursorAtTime} from '../../../../harness/picture/timeline';
+import type {LiveCommand, LiveFrame} from '../../../../harness/player/live-commands';
 import type {Subject} from '../../../../harness/scenario/subject';
 import {LiveCluster} from '../../../../harness/site/engine/live-cluster';
-import type {LiveCommand, LiveFrame} from '../../../../harness/site/engine/live-messages';
 import {asOwnCode} from '../../../../harness/site/engine/live-report';
 
 export class Visitor {

@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {captionLines, protectNames} from '../../../../harness/picture/panels';
+import {spotlightAt} from '../../../../harness/player/spotlight';
 import {LECTURES} from '../../../../harness/tutor/play/lectures';
 import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
 import {allRecordings, readRecording} from '../../../../harness/tutor/play/recordings';
@@ -9,7 +10,6 @@ import {INTRODUCTION, SYLLABUS} from '../../../../harness/tutor/play/syllabus';
 import {unitsOf} from '../../../../harness/progress/units';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {lectureFiles} from '../../../../harness/site/lectures/lecture-files';
-import {spotlightAt} from '../../../../harness/site/lectures/spotlight';
 import {
   lectureSteps, readStepAddress, writeStepAddress,
 } from '../../../../harness/site/lectures/step-address';

@@ -1,10 +1,10 @@
 /** The front page's opening run and its suggested moves, without a browser. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {MOVES} from '../../../../harness/player/page/moves';
 import {
   isUntouchedOpening, listOpeningCommands, suggestMove,
 } from '../../../../harness/site/page/player/first-moves';
-import {MOVES} from '../../../../harness/site/page/player/moves';
 import {Visitor} from '../engine/live-visitor';
 
 const SUGGESTIONS_MAX = 100;

@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import crypto from 'node:crypto';
 import path from 'node:path';
 import {FILTER_SCRIPT} from '../../../../../harness/instructor/reports/html/class/filter-script';
-import {playerScript} from '../../../../../harness/instructor/reports/html/site-parts';
 import {
   STUDENT_SCRIPT,
 } from '../../../../../harness/instructor/reports/html/student/student-script';
+import {playerScript} from '../../../../../harness/player/inline-parts';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, gradeFor} from './sample-class';
 import {hostileClass, hostileFiles, sampleClass} from './sample-students';

@@ -4,10 +4,10 @@
  * Promises: the focus returns to that thing when an item is chosen.
  * Read next: menus.ts; ring-menu.ts.
  */
-import {clamp} from '../../../picture/shapes';
-import type {Point} from '../../../picture/shapes';
-import type {LiveCommand} from '../../engine/live-messages';
-import {button, makeTag} from '../elements';
+import {clamp} from '../../picture/shapes';
+import type {Point} from '../../picture/shapes';
+import type {LiveCommand} from '../live-commands';
+import {button, makeTag} from './elements';
 import type {Menu, MenuItem} from './menus';
 
 const MARGIN_PX = 10;

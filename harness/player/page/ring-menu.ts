@@ -5,8 +5,8 @@
  * on a message. So the choice is still there when it is acted on.
  * Read next: menus.ts; popup.ts.
  */
-import type {Point} from '../../../picture/shapes';
-import type {LiveFrame} from '../../engine/live-messages';
+import type {Point} from '../../picture/shapes';
+import type {LiveFrame} from '../live-commands';
 import type {Board} from './board';
 import {linkMenu, messageMenu, serverMenu} from './menus';
 import type {Menu} from './menus';

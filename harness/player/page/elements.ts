@@ -1,7 +1,7 @@
 /**
  * Makes the page's elements. A string always becomes text, never HTML.
  *
- * Read next: labs.html and player/markup.ts, which have the elements with ids.
+ * Read next: site/page/labs.html and markup.ts, which have the elements with ids.
  */
 
 export type Child = Node | string;

@@ -1,10 +1,10 @@
 /**
  * Connects a player of the site to the keys and the slider that all players share.
  *
- * Read next: ../../../picture/player-keys.ts; popup.ts, whose items have keys of their own.
+ * Read next: picture/player-keys.ts; popup.ts, whose items have keys of their own.
  */
-import {PlayerControls} from '../../../picture/player-controls.js';
-import type {PlayerActions} from '../../../picture/player-keys';
+import {PlayerControls} from '../../picture/player-controls.js';
+import type {PlayerActions} from '../../picture/player-keys';
 import {rulesMenu} from './menus';
 import {MOVES} from './moves';
 import type {Player} from './player';

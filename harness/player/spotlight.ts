@@ -2,10 +2,10 @@
  * Finds the parts of the picture that a caption speaks of, for a lecture that assumes no knowledge.
  *
  * A part stays hidden until a caption has named it. From then on it fades while no caption does.
- * Read next: ../page/player/film-show.ts.
+ * Read next: page/film-show.ts.
  */
-import type {Shot} from '../../picture/film';
-import type {DrawnFlight, Timeline} from '../../picture/timeline';
+import type {Shot} from '../picture/film';
+import type {DrawnFlight, Timeline} from '../picture/timeline';
 
 const SERVER = /\bS\d\b/g;
 const ALL_SERVERS = /\b(servers|followers|others|three|leader|majorit)/;

@@ -3,7 +3,7 @@
  *
  * Read next: commentator.ts.
  */
-import type {DrawnEntry, DrawnFlight} from '../../../picture/timeline';
+import type {DrawnEntry, DrawnFlight} from '../../picture/timeline';
 import {writtenEntry} from './sentences';
 import type {ServerChange} from './server-change';
 

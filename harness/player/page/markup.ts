@@ -3,10 +3,10 @@
  *
  * Read next: style.css; board.ts and player.ts, which find them by their ids.
  */
-import {keyHint} from '../../../picture/player-keys';
-import {STEP_MODES} from '../../../picture/step-rows';
-import {html} from '../../../report/markup';
-import type {Content, Markup} from '../../../report/markup';
+import {keyHint} from '../../picture/player-keys';
+import {STEP_MODES} from '../../picture/step-rows';
+import {html} from '../../report/markup';
+import type {Content, Markup} from '../../report/markup';
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 const NAMES_BY_SPEED = new Map([[0.25, '¼'], [0.5, '½']]);
@@ -93,7 +93,7 @@ function transportMarkup(offer: Content): Markup {
   ${offer}`;
 }
 
-/** The rules stand beside the stage, or below it. rule-list.ts fills the list. */
+/** The rules stand beside the stage, or below it. site/page/player/rule-list.ts fills the list. */
 export function rulesMarkup(...extras: Content[]): Markup {
   return html`<section id="rules" aria-labelledby="rules-title">
   <h2 id="rules-title"><b>Six challenges</b> <span id="rules-help"></span></h2>

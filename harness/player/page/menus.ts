@@ -3,13 +3,13 @@
  *
  * Read next: popup.ts, which shows them; moves.ts.
  */
-import {messagesAt} from '../../../picture/frame';
-import type {MessageInFlight} from '../../../picture/frame';
-import {stateText} from '../../../picture/ring';
-import {cursorAtTime} from '../../../picture/timeline';
-import type {BoxState, DrawnFlight} from '../../../picture/timeline';
-import {MODEL_RULES} from '../../../tutor/play/model/rules';
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
+import {messagesAt} from '../../picture/frame';
+import type {MessageInFlight} from '../../picture/frame';
+import {stateText} from '../../picture/ring';
+import {cursorAtTime} from '../../picture/timeline';
+import type {BoxState, DrawnFlight} from '../../picture/timeline';
+import {MODEL_RULES} from '../../tutor/play/model/rules';
+import type {LiveCommand, LiveFrame} from '../live-commands';
 import {
   cutLine, healLine, isCut, linesToCutOff, linesToReconnect, linesToSplit, readStates, writeLine,
 } from './moves';

@@ -2,13 +2,13 @@
  * The line that says whether every confirmed write is still safe.
  *
  * Promises: a finding of an earlier moment says so, because the picture may no longer show it.
- * Read next: ../../../tutor/play/safety.ts, which asks the checks.
+ * Read next: tutor/play/safety.ts, which asks the checks.
  */
-import {stateAt} from '../../../picture/frame';
-import {timeText} from '../../../picture/shapes';
-import type {Cursor, Timeline} from '../../../picture/timeline';
-import type {Safety} from '../../../tutor/play/safety';
-import type {Commentary} from '../../engine/commentary/commentator';
+import {stateAt} from '../../picture/frame';
+import {timeText} from '../../picture/shapes';
+import type {Cursor, Timeline} from '../../picture/timeline';
+import type {Safety} from '../../tutor/play/safety';
+import type {Commentary} from '../commentary/commentator';
 
 /** The checks write an entry as index/term, which a visitor reads as a fraction. */
 const ENTRY = /\b(\d+)\/(\d+)\b/g;

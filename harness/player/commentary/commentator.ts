@@ -2,13 +2,13 @@
  * Follows a run of Raft for a newcomer: a sentence for each event that matters, and the client.
  *
  * Promises: each event is read once, however long the run grows.
- * Read next: sentences.ts; ../watched-run.ts.
+ * Read next: sentences.ts; site/engine/watched-run.ts.
  */
-import {stateAt} from '../../../picture/frame';
-import type {Errand} from '../../../picture/ring-client';
-import {ARRIVED, lastReached} from '../../../picture/timeline';
-import type {DrawnEntry, DrawnFlight, Timeline} from '../../../picture/timeline';
-import {MODEL_RULES} from '../../../tutor/play/model/rules';
+import {stateAt} from '../../picture/frame';
+import type {Errand} from '../../picture/ring-client';
+import {ARRIVED, lastReached} from '../../picture/timeline';
+import type {DrawnEntry, DrawnFlight, Timeline} from '../../picture/timeline';
+import {MODEL_RULES} from '../../tutor/play/model/rules';
 import {describeLinks} from './link-sentence';
 import {describeChange, listNames, writtenEntry} from './sentences';
 import type {Deed} from './sentences';

@@ -1,12 +1,12 @@
 /**
  * Decides whether the client's latest write is still worth an arrow.
  *
- * Read next: ../../../picture/ring-client.ts, which draws it.
+ * Read next: picture/ring-client.ts, which draws it.
  */
-import {stateAt} from '../../../picture/frame';
-import type {Errand} from '../../../picture/ring-client';
-import type {Cursor, Timeline} from '../../../picture/timeline';
-import type {Commentary} from '../../engine/commentary/commentator';
+import {stateAt} from '../../picture/frame';
+import type {Errand} from '../../picture/ring-client';
+import type {Cursor, Timeline} from '../../picture/timeline';
+import type {Commentary} from '../commentary/commentator';
 
 /** A write is shown while its server leads, and a confirmation while it is news. */
 export function currentErrand(

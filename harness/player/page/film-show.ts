@@ -1,19 +1,19 @@
 /**
  * Shows recorded runs: a lecture, a demonstration, or the run of a test.
  *
- * Read next: ../../../picture/film.ts; player.ts, which can take the show over.
+ * Read next: picture/film.ts; player.ts, which can take the show over.
  */
-import {Film} from '../../../picture/film';
-import type {FilmFrame} from '../../../picture/film';
-import type {ShownRun} from '../../../picture/packed-run';
-import {splitCaption} from '../../../picture/panels';
-import {diagramUpTo} from '../../../picture/time-diagram';
-import {cursorAtTime} from '../../../picture/timeline';
-import type {Safety} from '../../../tutor/play/safety';
-import type {FigureData, FigureLook} from '../../chapters/figure-data';
-import {Commentator} from '../../engine/commentary/commentator';
-import type {Commentary} from '../../engine/commentary/commentator';
-import {narrowToSpotlight, spotlightAt} from '../../lectures/spotlight';
+import {Film} from '../../picture/film';
+import type {FilmFrame} from '../../picture/film';
+import type {ShownRun} from '../../picture/packed-run';
+import {splitCaption} from '../../picture/panels';
+import {diagramUpTo} from '../../picture/time-diagram';
+import {cursorAtTime} from '../../picture/timeline';
+import type {Safety} from '../../tutor/play/safety';
+import {Commentator} from '../commentary/commentator';
+import type {Commentary} from '../commentary/commentator';
+import type {FigureData, FigureLook} from '../figure-data';
+import {narrowToSpotlight, spotlightAt} from '../spotlight';
 import {currentErrand} from './errand';
 import {describeSafety} from './safety-line';
 import type {Caption, Scene, Show} from './scene';

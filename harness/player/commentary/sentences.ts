@@ -5,8 +5,8 @@
  * Promises: a reason is given only if the states confirm it, so it is true of any server's code.
  * Read next: commentator.ts, which joins the sentences of several servers.
  */
-import {stateAt} from '../../../picture/frame';
-import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../../picture/timeline';
+import {stateAt} from '../../picture/frame';
+import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../picture/timeline';
 import {
   entriesAfter, entriesOnlyIn, hasWonVotes, isNoOp, newlyCommitted, senderState,
 } from './server-change';

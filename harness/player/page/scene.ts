@@ -3,12 +3,12 @@
  *
  * Read next: film-show.ts; live-show.ts; board.ts, which draws a scene.
  */
-import type {Reel} from '../../../picture/playback';
-import type {Errand} from '../../../picture/ring-client';
-import type {TimeDiagram} from '../../../picture/time-diagram';
-import type {Cursor, DrawnEntry, Timeline} from '../../../picture/timeline';
-import type {Notes} from '../../chapters/figure-data';
-import type {Spotlight} from '../../lectures/spotlight';
+import type {Reel} from '../../picture/playback';
+import type {Errand} from '../../picture/ring-client';
+import type {TimeDiagram} from '../../picture/time-diagram';
+import type {Cursor, DrawnEntry, Timeline} from '../../picture/timeline';
+import type {Notes} from '../figure-data';
+import type {Spotlight} from '../spotlight';
 import type {SafetyLine} from './safety-line';
 
 export interface Scene {

@@ -3,7 +3,7 @@
  *
  * Read next: commentator.ts.
  */
-import type {CutLinks} from '../../../picture/timeline';
+import type {CutLinks} from '../../picture/timeline';
 import {listNames} from './sentences';
 
 export function describeLinks(servers: readonly string[], {links}: CutLinks): string {

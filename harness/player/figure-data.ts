@@ -1,10 +1,11 @@
 /**
  * The recording behind a chapter's figure. It lies beside the figure's SVG file, and holds no code.
  *
- * Read next: harness/tools/figures/figure.ts, which declares a figure; chapter-markup.ts.
+ * Read next: harness/tools/figures/figure.ts, which declares a figure;
+ * site/chapters/chapter-markup.ts.
  */
-import type {TimeDiagram} from '../../picture/time-diagram';
-import type {Stop, Timeline} from '../../picture/timeline';
+import type {TimeDiagram} from '../picture/time-diagram';
+import type {Stop, Timeline} from '../picture/timeline';
 
 /** The view 'clients' has the logs, and below them the operations of the clients. */
 export type FigureView = 'ring' | 'logs' | 'both' | 'clients' | 'time';

@@ -2,19 +2,20 @@
  * A player inside another page. A shadow root keeps its ids and styles apart, and its keys work
  * while it has the focus.
  *
- * Read next: player.ts; ../lazy-player.ts, which loads this when a page first needs it.
+ * Read next: player.ts; site/page/lazy-player.ts, which loads this when a page first needs it.
  */
-import {prefersStills} from '../../../picture/reduced-motion';
+import {prefersStills} from '../../picture/reduced-motion';
 import {
   FIGURE_STYLE, LEGEND_STYLE, STEPS_STYLE, TERM_STYLE, VIEW_STYLE,
-} from '../../../picture/view-style';
-import {html} from '../../../report/markup';
-import CONTROLS_STYLE from '../frame.css';
+} from '../../picture/view-style';
+import {html} from '../../report/markup';
+import CONTROLS_STYLE from './frame.css';
 import {controlPlayer, listClusterActions} from './actions';
 import {FilmShow} from './film-show';
 import type {FigureOptions, FilmRun} from './film-show';
 import {stageMarkup} from './markup';
 import {Player} from './player';
+import type {ModelConnector} from './player';
 import PLAYER_STYLE from './style.css';
 
 const STYLE = CONTROLS_STYLE + TERM_STYLE + VIEW_STYLE + FIGURE_STYLE + LEGEND_STYLE +
@@ -34,6 +35,8 @@ export interface SmallPlayerOptions {
   readonly step?: number | undefined;
   /** Reports each step that the player moves to, except by `goToStep`. */
   readonly onStep?: (step: number) => void;
+  /** Without this, a run cannot be taken over. */
+  readonly connectToModel?: ModelConnector;
 }
 
 export interface MountedPlayer {
@@ -47,7 +50,7 @@ const mountedByElement = new WeakMap<Element, MountedPlayer>();
 
 /** Fills an element that has a height, and replaces any player that is in it. */
 export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): MountedPlayer {
-  const {runs, caption: closing, isSmall = false, figure, onStep} = options;
+  const {runs, caption: closing, isSmall = false, figure, onStep, connectToModel} = options;
   mountedByElement.get(element)?.destroy();
   const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
   const top = figure?.warning === undefined ? '' : html`<p id="warning">${figure.warning}</p>`;
@@ -61,10 +64,10 @@ export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): 
     shownStep = film.frame.step;
     onStep?.(shownStep);
   };
-  const player = new Player(root, {onDraw});
+  const player = new Player(root, {onDraw}, connectToModel);
   player.part('stage').dataset['view'] = figure?.view ?? '';
   player.part('stage').classList.toggle('no-progress', figure?.hasProgress === false);
-  const canTakeOver = runs.some(run => run.story !== undefined);
+  const canTakeOver = connectToModel !== undefined && runs.some(run => run.story !== undefined);
   controlPlayer(player, player.part('player'), canTakeOver ? listClusterActions(player) : {});
   const mounted: MountedPlayer = {
     goToStep(step) {

@@ -4,14 +4,12 @@
  * It holds a stack of shows, and plays the top one. "Take over" puts a live cluster on top of a
  * recording, and going back removes it again.
  * Promises: a player touches nothing outside its root, so a page can have several.
- * Read next: transport.ts; board.ts; large-player.ts and small-player.ts, which make one.
+ * Read next: transport.ts; board.ts; small-player.ts and site/page/player/large-player.ts.
  */
-import {Playback} from '../../../picture/playback';
-import type {Screen} from '../../../picture/playback';
-import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
+import {Playback} from '../../picture/playback';
+import type {Screen} from '../../picture/playback';
+import type {ClusterLink, LiveCommand, LiveFrame} from '../live-commands';
 import {Board} from './board';
-import {connectToModel} from './cluster-link';
-import type {ClusterLink} from './cluster-link';
 import {FilmShow} from './film-show';
 import {LiveShow} from './live-show';
 import type {CommandMaker} from './live-show';
@@ -28,6 +26,9 @@ const FRAMES_PER_DRAWING = 6;
 const REMARK_MS = 6000;
 const TAKEN_OVER = 'The cluster is yours. Choose a server, or let time pass and see what happens.';
 const NO_MODEL = 'This run cannot be taken over. The live cluster has only the core of Raft.';
+
+/** Starts a live cluster of the model. Only the site has one. */
+export type ModelConnector = () => Promise<ClusterLink>;
 
 export interface PlayerListeners {
   onDraw?(scene: Scene): void;
@@ -52,6 +53,7 @@ export class Player implements Screen, TouchedCluster {
 
   constructor(
     private readonly root: Document | ShadowRoot, private readonly listeners: PlayerListeners,
+    private readonly connectToModel: ModelConnector = () => Promise.reject(new Error(NO_MODEL)),
   ) {
     this.popup = new Popup(this.part('menu'), command => this.act(command));
     this.ringMenu = new RingMenu(this, this.ending.signal);
@@ -118,7 +120,7 @@ export class Player implements Screen, TouchedCluster {
 
   /** Starts a worker ahead of time, so that a lecturer need not wait for it. */
   keepModelReady(): void {
-    const spare = connectToModel();
+    const spare = this.connectToModel();
     this.spareModel = spare;
     spare.catch(() => { this.spareModel = undefined; });
   }
@@ -205,7 +207,7 @@ export class Player implements Screen, TouchedCluster {
 
   private takeModel(): Promise<ClusterLink> {
     const {spareModel} = this;
-    if (spareModel === undefined) return connectToModel();
+    if (spareModel === undefined) return this.connectToModel();
     this.spareModel = undefined;
     this.hasUsedSpare = true;
     return spareModel;

@@ -1,12 +1,12 @@
 /**
  * The bar below a player: its buttons, its speed, and the position and marks of its slider.
  *
- * Read next: ../../../picture/playback.ts; actions.ts.
+ * Read next: picture/playback.ts; actions.ts.
  */
-import {placeSlider} from '../../../picture/player-controls.js';
-import {clamp} from '../../../picture/shapes';
-import {cursorAtEvent} from '../../../picture/timeline';
-import {makeTag} from '../elements';
+import {placeSlider} from '../../picture/player-controls.js';
+import {clamp} from '../../picture/shapes';
+import {cursorAtEvent} from '../../picture/timeline';
+import {makeTag} from './elements';
 import type {FilmShow} from './film-show';
 import type {Player} from './player';
 import type {Scene} from './scene';

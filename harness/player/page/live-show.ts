@@ -3,12 +3,11 @@
  *
  * Promises: commands go out one at a time and in order. A slow worker slows the cluster down, and
  * builds up no backlog.
- * Read next: cluster-link.ts; ../../engine/live-messages.ts.
+ * Read next: site/page/player/cluster-link.ts; ../live-commands.ts.
  */
-import {clamp, timeText} from '../../../picture/shapes';
-import {cursorAtTime} from '../../../picture/timeline';
-import type {LiveCommand, LiveFrame, TimerOwner} from '../../engine/live-messages';
-import type {ClusterLink} from './cluster-link';
+import {clamp, timeText} from '../../picture/shapes';
+import {cursorAtTime} from '../../picture/timeline';
+import type {ClusterLink, LiveCommand, LiveFrame, TimerOwner} from '../live-commands';
 import {currentErrand} from './errand';
 import {linesToWrite} from './moves';
 import {describeSafety} from './safety-line';

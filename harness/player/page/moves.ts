@@ -1,12 +1,12 @@
 /**
  * The visitor's moves as lines of a story. A move that is not possible now has no lines.
  *
- * Read next: menus.ts and actions.ts, which offer them; ../../../stories/hand-acts.ts.
+ * Read next: menus.ts and actions.ts, which offer them; stories/hand-acts.ts.
  */
-import {cutLinksAt, stateAt} from '../../../picture/frame';
-import {cursorAtTime} from '../../../picture/timeline';
-import type {BoxState} from '../../../picture/timeline';
-import type {LiveFrame} from '../../engine/live-messages';
+import {cutLinksAt, stateAt} from '../../picture/frame';
+import {cursorAtTime} from '../../picture/timeline';
+import type {BoxState} from '../../picture/timeline';
+import type {LiveFrame} from '../live-commands';
 
 const KEYS = ['x', 'y', 'z'];
 const NO_LEADER = 'There is no leader now. Try again when a server has the crown.';

@@ -4,8 +4,8 @@
  * Promises: a recording that cannot be read leaves its picture as it is.
  * Read next: small-player.ts; instructor/reports/html/run-figure.ts, which writes the elements.
  */
-import {unpackRuns} from '../../../picture/unpacked-runs';
-import {button, makeTag} from '../elements';
+import {unpackRuns} from '../../picture/unpacked-runs';
+import {button, makeTag} from './elements';
 import type {FilmRun} from './film-show';
 import {mountPlayer} from './small-player';
 

@@ -3,20 +3,20 @@
  *
  * Promises: an element that has the focus keeps it. A text that a screen reader announces is only
  * replaced when it changes.
- * Read next: markup.ts, which has the elements; ../../../picture/panels.ts.
+ * Read next: markup.ts, which has the elements; picture/panels.ts.
  */
 import {Idiomorph} from 'idiomorph';
-import {messagesAt} from '../../../picture/frame';
-import {VIEWS, logLegend, messageLegend, protectNames} from '../../../picture/panels';
-import type {ViewName} from '../../../picture/panels';
-import {findPartitionWall} from '../../../picture/partition-wall';
-import type {Size} from '../../../picture/shapes';
-import {NO_FILTER} from '../../../picture/step-rows';
-import {diagramHeights, drawTimeDiagram} from '../../../picture/time-diagram';
-import type {DrawnFlight, Span, Timeline} from '../../../picture/timeline';
-import {html} from '../../../report/markup';
-import type {Content} from '../../../report/markup';
-import {MODEL_RULES} from '../../../tutor/play/model/rules';
+import {messagesAt} from '../../picture/frame';
+import {VIEWS, logLegend, messageLegend, protectNames} from '../../picture/panels';
+import type {ViewName} from '../../picture/panels';
+import {findPartitionWall} from '../../picture/partition-wall';
+import type {Size} from '../../picture/shapes';
+import {NO_FILTER} from '../../picture/step-rows';
+import {diagramHeights, drawTimeDiagram} from '../../picture/time-diagram';
+import type {DrawnFlight, Span, Timeline} from '../../picture/timeline';
+import {html} from '../../report/markup';
+import type {Content} from '../../report/markup';
+import {MODEL_RULES} from '../../tutor/play/model/rules';
 import type {Scene} from './scene';
 
 /** The views are drawn for this font size, and grow with a larger one. */

@@ -3,9 +3,9 @@
  *
  * Read next: sentences.ts, which puts a change into words; commentator.ts, which finds it.
  */
-import {stateAt} from '../../../picture/frame';
-import {ARRIVED, lastReached} from '../../../picture/timeline';
-import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../../picture/timeline';
+import {stateAt} from '../../picture/frame';
+import {ARRIVED, lastReached} from '../../picture/timeline';
+import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../picture/timeline';
 
 export interface ServerChange {
   readonly timeline: Timeline;
