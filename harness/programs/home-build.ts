@@ -153,11 +153,11 @@ function runJavaBuild(build: Build, copy: string, java: JavaBuild): void {
   throw makeBuildError(build, [...listJavaErrors(releaseErrors), ...describeNewerJava(java)]);
 }
 
-/** Returns the output if the build has failed. */
+/** Returns the output if the build has failed. @throws WrongUse if it has not run to its end. */
 function tryBuild(
-  {command}: Build, folder: string, options: readonly string[] = [],
+  build: Build, folder: string, options: readonly string[] = [],
 ): string | undefined {
-  const [tool, ...words] = onThisSystem(splitCommand(command, 'the build'));
+  const [tool, ...words] = onThisSystem(splitCommand(build.command, 'the build'));
   // The copy belongs to no workspace of Go, even if a folder above it has one.
   const goVariables = tool === 'go' ? {...hostGoTarget(), GOWORK: 'off'} : {};
   progress.show('Building');
@@ -166,8 +166,8 @@ function tryBuild(
     env: {...process.env, ...utf8Locale(), ...BUILD_VARIABLES, ...goVariables},
     timeout: BUILD_MINUTES * 60_000,
   });
-  if (status === 0) return undefined;
-  return error === undefined ? stdout + stderr : describeSpawnError(tool, error);
+  if (error !== undefined) throw makeBuildError(build, [describeSpawnError(tool, error)]);
+  return status === 0 ? undefined : stdout + stderr;
 }
 
 function makeBuildError({command, shownFolder}: Build, lines: readonly string[]): WrongUse {
@@ -183,7 +183,7 @@ function firstLines(output: string): readonly string[] {
 
 function describeSpawnError(tool: string, {code, message}: NodeJS.ErrnoException): string {
   if (code === 'ENOENT') return `There is no "${tool}" on the PATH.`;
-  if (code === 'ETIMEDOUT') return `It did not end within ${BUILD_MINUTES} minutes.`;
+  if (code === 'ETIMEDOUT') return `It was stopped twice, after ${BUILD_MINUTES} minutes each.`;
   return message;
 }
 

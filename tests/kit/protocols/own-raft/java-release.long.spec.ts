@@ -4,8 +4,10 @@
  * The course here has Java 11, so that JDK 17 is a newer one.
  */
 import {expect} from 'chai';
+import childProcess from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
 import {buildProgram} from '../../../../harness/programs/home-build';
 import {versionWarnings} from '../../../../harness/programs/home-language';
 import {JAVA} from '../../../../harness/programs/languages';
@@ -51,6 +53,20 @@ describe('a JDK that is newer than the course\'s', () => {
     expect(buildFor('16.0')).to.equal(16);
     expect(() => buildFor('11.0'))
       .to.throw(WrongUse, /Raft\.java:1: error: [^]*formatted[^]*nothing newer than Java 11\./);
+  });
+
+  it('tries no plain build after one that hangs, and says how long it has waited', () => {
+    write('0');
+    const error = Object.assign(new Error('late'), {code: 'ETIMEDOUT'});
+    const spawnSync: sinon.SinonStub = sinon.stub(childProcess, 'spawnSync').callThrough();
+    const builds = spawnSync.withArgs('javac', sinon.match.array.contains(['Raft.java']))
+      .returns({status: null, error});
+    try {
+      expect(() => buildFor('11.0')).to.throw(WrongUse, 'twice, after 5 minutes each');
+      expect(builds.callCount).to.equal(2);
+    } finally {
+      spawnSync.restore();
+    }
   });
 
   it('does not blame the version for another error', () => {
