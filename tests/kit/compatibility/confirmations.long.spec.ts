@@ -59,6 +59,14 @@ describe('a stored confirmation', () => {
     expect(totalOf('s1')).to.equal(POINTS);
   });
 
+  it('is not made of a comment of schema 12, which only settles its item', async () => {
+    await unpackCourse('edits-12', 'matches.tar.br');
+    await report();
+    expect([totalOf('s1'), totalOf('s2')]).to.deep.equal([POINTS, POINTS + 1]);
+    expect(status()).not.to.include(MATCHED);
+    expect(countConfirmations()).to.equal(0);
+  });
+
   describe('of a match in a course of 0.11.0', () => {
     beforeEach(() => unpackCourse('6626916c', 'matches.tar.br'));
 

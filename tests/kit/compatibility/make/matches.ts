@@ -3,8 +3,9 @@
  *
  * Kim Lee (s1) and Ada Roe (s2) hand in lab 1 on Moodle, and the grading has no worksheet.
  *
- * A third argument adds the rest of schema 12. Lab 2 is overdue, and only Ada hands it in. Moodle
+ * With `all`, it gets the rest of schema 12. Lab 2 is overdue, and only Ada hands it in. Moodle
  * has reopened Kim's attempt, and an earlier worksheet is given again. Staff confirm both items.
+ * With `typed`, staff confirm nothing, but type the code into a comment, and adjust Ada's points.
  * Read next: ../README.md, which says how to call it; ../confirmations.long.spec.ts, its reader.
  */
 import path from 'node:path';
@@ -37,7 +38,7 @@ function addActsOfSchema12(maker: CourseMaker): void {
 }
 
 async function makeMatchesFixture(
-  kit: string, archive: string, isSchema12: boolean,
+  kit: string, archive: string, variant: string | undefined,
 ): Promise<void> {
   const maker = new CourseMaker(kit);
   maker.write('class.csv', 'id,name\ns1,Kim Lee\ns2,Ada Roe\n');
@@ -47,10 +48,15 @@ async function makeMatchesFixture(
   maker.handInLab1('lab1/Ada Roe_502_assignsubmission_file');
   maker.grade('1', 'lab1', []);
   const [, code] = /by name alone.*?course\s+confirm\s+(\w{6})/s.exec(maker.run(['status']))!;
-  maker.run(['confirm', code!]);
-  if (isSchema12) addActsOfSchema12(maker);
+  if (variant === 'typed') {
+    maker.run(['adjust', 's1', '1', '0', `checked ${code}`]);
+    maker.run(['adjust', 's2', '1', '+1', 'Oral check']);
+  } else {
+    maker.run(['confirm', code!]);
+  }
+  if (variant === 'all') addActsOfSchema12(maker);
   await maker.packInto(archive);
 }
 
-const [kit = '', name = '', more] = process.argv.slice(2);
-void makeMatchesFixture(path.resolve(kit), fixture(name, 'matches.tar.br'), more !== undefined);
+const [kit = '', name = '', variant] = process.argv.slice(2);
+void makeMatchesFixture(path.resolve(kit), fixture(name, 'matches.tar.br'), variant);
