@@ -189,6 +189,14 @@ describe('any term in two clones', () => {
     });
   }
 
+  it('knows its own grade in a worksheet that a colleague has uploaded', async () => {
+    const term: CloneTerm = {
+      shared: [GRADING], apart: [], last: {...GRADING, type: 'adjust', who: 1, isExported: true},
+    };
+    expect(await withCloneStaff(kit, 'worksheet', staff => followMerge(staff, term)))
+      .to.equal(true);
+  });
+
   for (const route of Object.keys(GRADEBOOK_BY_ROUTE) as CloneRoute[]) {
     it(`has clones that agree after a merge, by the route "${route}"`, async () => {
       let uploadCount = 0;
