@@ -1,9 +1,7 @@
 /** A value that a colleague saves never lands in the entry in which a marker is about to type. */
 import {expect} from 'chai';
-import type {Browser, BrowserContext, Locator, Page} from 'playwright-core';
-import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
-import {OpenedCourse} from './opened-course';
-import type {TrialCourse} from './trial-course';
+import type {Page} from 'playwright-core';
+import {click, entry, refresh, useTabs} from './marking-tabs';
 import {ADJUSTMENT, COMMENT, REVIEW_MARK, TrialPage} from './trial-page';
 import {makeGradedTrial} from './trial-sheet';
 
@@ -11,40 +9,26 @@ const REVIEW = 'Code review';
 const ANSWER = 'Answer for all 2 with this mistake';
 
 describe('an entry with the focus, while another tab saves it,', () => {
-  let browser: Browser | undefined;
-  let context: BrowserContext;
-  let trial: TrialCourse;
-  let opened: OpenedCourse;
   let saved: TrialPage;
   let mine: Page;
   let theirs: Page;
   let newsCount = 0;
 
-  const entry = (tab: Page, name: string): Locator => tab.getByRole('group', {name, exact: true});
-  const click = (scope: Locator, name: string): Promise<void> =>
-    scope.getByRole('button', {name, exact: true}).click();
   const readFocused = (): Promise<string> => mine.locator(':focus').inputValue();
 
-  async function open(): Promise<Page> {
-    const tab = await context.newPage();
-    await tab.goto(`${opened.address}/report/submissions/s100.html`);
-    await tab.locator('.toolbar').waitFor();
-    return tab;
-  }
-
   /** A new item in the rubric shows that a tab has taken in everything that was saved before. */
-  async function refresh(...tabs: readonly Page[]): Promise<void> {
+  async function catchUp(...tabs: readonly Page[]): Promise<void> {
     const value = `News ${++newsCount}.`;
     saved.add('Ben', COMMENT, {value, points: '-0.1'});
     for (const tab of tabs) {
-      await tab.evaluate('dispatchEvent(new Event("focus"))');
+      await refresh(tab);
       await entry(tab, 'Rubric').getByText(value).first().waitFor();
     }
   }
 
   async function waitForTheirSave(name: string): Promise<void> {
     await entry(theirs, name).getByText(/^Saved\./).waitFor();
-    await refresh(mine);
+    await catchUp(mine);
   }
 
   async function saveTheirText(name: string, text: string): Promise<void> {
@@ -61,29 +45,19 @@ describe('an entry with the focus, while another tab saves it,', () => {
     return question.locator('dd').allTextContents();
   }
 
-  before(async function start() {
-    if (!isThere) skipWithoutBrowser(this);
-    browser = await launch({servedBy: '127.0.0.1'});
-    trial = await makeGradedTrial();
+  const open = useTabs(async () => {
+    const trial = await makeGradedTrial();
     saved = new TrialPage(trial);
     saved.add('Ada', COMMENT, 'Tidy.');
     saved.add('mistake', COMMENT, 'See Figure 2.');
-    opened = await OpenedCourse.start(trial.folder);
-  });
-  after(async () => {
-    if (browser === undefined) return;
-    await browser.close();
-    await opened.stop();
-    trial.remove();
+    return trial;
   });
 
   beforeEach(async () => {
     saved.set('Ada', REVIEW_MARK, '');
-    context = await browser!.newContext({viewport: {width: 1280, height: 800}});
-    mine = await open();
-    theirs = await open();
+    mine = await open('submissions/s100.html');
+    theirs = await open('submissions/s100.html');
   });
-  afterEach(() => context.close());
 
   const ways = {
     'the keyboard': () => mine.keyboard.press('m'),
@@ -108,7 +82,7 @@ describe('an entry with the focus, while another tab saves it,', () => {
     await theirs.keyboard.type('a-0.5\nLate demo\n');
     await waitForTheirSave('Adjustment');
     await mine.keyboard.press('Tab');
-    await refresh(mine);
+    await catchUp(mine);
     expect(await readFocused()).to.equal('');
     await entry(mine, 'Adjustment').locator('input').click();
     await mine.keyboard.type('1\nFine talk\n');
@@ -136,7 +110,7 @@ describe('an entry with the focus, while another tab saves it,', () => {
 
   it('asks before Remove takes a mark that the marker has not seen', async () => {
     saved.set('Ada', REVIEW_MARK, '2');
-    await refresh(mine, theirs);
+    await catchUp(mine, theirs);
     await mine.keyboard.press('m');
     await theirs.keyboard.type('m3\n');
     await waitForTheirSave(REVIEW);

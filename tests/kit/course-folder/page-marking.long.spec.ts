@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import type {Browser, Locator, Page} from 'playwright-core';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {WITHOUT_LATE_APIS, pressWhileComposing} from '../grade/reports/html/like-safari';
+import {click, sees} from './marking-tabs';
 import {OpenedCourse} from './opened-course';
 import {handedInOn} from './trial-course';
 import type {TrialCourse} from './trial-course';
@@ -21,10 +22,6 @@ describe('marking on the page', () => {
   let incidents: string[];
 
   const entry = (name: string): Locator => page.getByRole('group', {name, exact: true});
-  const click = (scope: Page | Locator, name: string): Promise<void> =>
-    scope.getByRole('button', {name, exact: true}).click();
-  const sees = (scope: Page | Locator, text: string): Promise<void> =>
-    scope.getByText(text).filter({visible: true}).first().waitFor();
   const comments = (id: string): readonly string[] =>
     (gradeOfStudent(trial, id).comments ?? []).map(({text}) => text);
 

@@ -1,8 +1,7 @@
 /** Marking in two tabs of one browser: each shows what is saved, and saves what it shows. */
 import {expect} from 'chai';
-import type {Browser, BrowserContext, Locator, Page} from 'playwright-core';
-import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
-import {OpenedCourse} from './opened-course';
+import type {Page} from 'playwright-core';
+import {click, entry, refresh, sees, useTabs} from './marking-tabs';
 import type {TrialCourse} from './trial-course';
 import {ADJUSTMENT, COMMENT, TrialPage} from './trial-page';
 import {BREAKS, gradeOfStudent, makeGradedTrial} from './trial-sheet';
@@ -10,62 +9,25 @@ import {BREAKS, gradeOfStudent, makeGradedTrial} from './trial-sheet';
 const LINE_COMMENT = 'Comment on log.ts:2';
 
 describe('marking in two tabs', () => {
-  let browser: Browser | undefined;
-  let context: BrowserContext;
   let trial: TrialCourse;
-  let opened: OpenedCourse;
   let colleague: TrialPage;
-  let errors: string[];
 
-  const entry = (tab: Page, name: string): Locator => tab.getByRole('group', {name, exact: true});
-  const click = (scope: Page | Locator, name: string): Promise<void> =>
-    scope.getByRole('button', {name, exact: true}).click();
-  const sees = (scope: Page | Locator, text: string): Promise<void> =>
-    scope.getByText(text).filter({visible: true}).first().waitFor();
-  const refresh = (tab: Page): Promise<unknown> =>
-    tab.evaluate('dispatchEvent(new Event("focus"))');
   const listItems = (word: string): readonly string[] => colleague.describe().rubric
     .filter(({value}) => value.includes(word)).map(({points, value}) => `${points} ${value}`);
-
-  async function open(path: string): Promise<Page> {
-    const tab = await context.newPage();
-    tab.on('pageerror', error => errors.push(error.message));
-    tab.on('dialog', dialog => void dialog.accept());
-    await tab.goto(`${opened.address}/report/${path}`);
-    await tab.locator('.toolbar').waitFor();
-    return tab;
-  }
 
   async function chooseOnLine(tab: Page, offer: string): Promise<void> {
     await tab.locator('#lab-1 .code .lines > li').nth(1).click({position: {x: 200, y: 8}});
     await click(tab, offer);
   }
 
-  before(async function start() {
-    if (!isThere) skipWithoutBrowser(this);
-    browser = await launch({servedBy: '127.0.0.1'});
+  const open = useTabs(async () => {
     trial = await makeGradedTrial();
     trial.handIn('pair/s103+s104', 7, {version: `${BREAKS}\nconst a = 1;`});
     await trial.grade(1, 'pair');
     trial.handIn('lab2/s102', 9);
     await trial.grade(2, 'lab2');
     colleague = new TrialPage(trial);
-    opened = await OpenedCourse.start(trial.folder);
-  });
-  after(async () => {
-    if (browser === undefined) return;
-    await browser.close();
-    await opened.stop();
-    trial.remove();
-  });
-
-  beforeEach(async () => {
-    context = await browser!.newContext({viewport: {width: 1280, height: 800}});
-    errors = [];
-  });
-  afterEach(async () => {
-    await context.close();
-    expect(errors).to.deep.equal([]);
+    return trial;
   });
 
   it('counts students in every figure, so a comment to one partner moves none', async () => {
