@@ -38,9 +38,9 @@ export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[
 
 /** Only the version that counts and the newest one can still move the points. */
 function findUnmarkedLateTime(
-  grade: Grade, lab: number, {rowOf, run: {policy}}: ClassGrades,
+  grade: Grade, lab: number, {standingOf, run: {policy}}: ClassGrades,
 ): string | undefined {
-  const handIns = rowOf(grade)?.handIns ?? [];
+  const handIns = standingOf(grade).handIns;
   const marked = handIns.filter(({asked, stated}) =>
     asked.includes(lab) && stated.isMarkedLate !== undefined);
   const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;

@@ -14,7 +14,8 @@ import {classGradesInFolder} from '../points/class-grades';
 import {choose} from '../handout/choice';
 import type {Member} from '../journal/journal';
 import {refuseContradictions} from '../people/contradictions';
-import type {Row} from '../people/people';
+import {studentsAmong} from '../people/standings';
+import type {Standing} from '../people/standings';
 import {whoIsWho} from '../people/who-is-who';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
@@ -44,9 +45,10 @@ export async function courseExamCommand(
   const known =
     forgottenIn(course.resultsFolder, [...members, ...all.submissions]).filterDownload(all);
   refuseContradictions(known, members, 'students.csv');
-  const rows = classGradesInFolder(course.resultsFolder)?.people.rows ?? [];
-  const listed = withListedStudents(known.submissions, members, rows);
-  const lab = labOfTeams(options, members, rows);
+  const standings = classGradesInFolder(course.resultsFolder)?.people.standings ?? [];
+  const listed = withListedStudents(known.submissions, members,
+    standings.map(({names, person}) => ({names, students: studentsAmong([person])})));
+  const lab = labOfTeams(options, members, standings);
   const {submissions, strangers} =
     lab === undefined ? listed : withDeclaredTeams(listed, members, lab);
   const ofTeams = lab === undefined ? []
@@ -64,12 +66,12 @@ export async function courseExamCommand(
 
 /** Returns the newest lab that the exam asks about, or else that was graded, if it has teams. */
 function labOfTeams(
-  {labs}: CourseExamOptions, members: readonly Member[], rows: readonly Row[],
+  {labs}: CourseExamOptions, members: readonly Member[], standings: readonly Standing[],
 ): number | undefined {
   const declared = members.flatMap(({teams = {}}) => Object.keys(teams).map(Number));
   if (declared.length === 0) return undefined;
   const asked = labs === undefined
-    ? rows.flatMap(({handIns}) => handIns.flatMap(({assignment}) => assignment))
+    ? standings.flatMap(({handIns}) => handIns.flatMap(({assignment}) => assignment))
     : choose(labs).labs.map(({number}) => number);
   const lab = asked.length === 0 ? Math.min(...new Set(declared)) : Math.max(...new Set(asked));
   return declared.includes(lab) ? lab : undefined;

@@ -21,7 +21,7 @@ import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {
-  asHarmless, asRepeated, describeHandIn, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
+  asHarmless, asRepeated, describeHandIn, IN_TEXT, joinedMatter, listingMatter,
   matterTexts, offerConfirmation, summarizeItems,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
@@ -147,12 +147,11 @@ function findReleaseMatters(course: CourseFolder, grades: ClassGrades): readonly
 function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const {policy, resultsFolder} = course;
   const today = {policy, kitDigest: kitDigest(), keptFolder: keptFolderBeside(resultsFolder)};
-  const gradesByPerson = mapGradesByPerson(grades);
   const groups = groupedBy(findOutdated(grades, today), ({lab, isKept, handIn}) =>
     `${lab} ${isKept ? 'kept' : handIn.actIds[0]}`);
   return [...groups.values()].flatMap(own => {
     const items = own.map(({handIn, lab}) =>
-      ({...describeHandIn(handIn, grades, gradesByPerson), labs: [lab]}));
+      ({...describeHandIn(handIn, grades), labs: [lab]}));
     const need = `${own[0]!.isKept ? 'a regrade' : 'a download'} in lab ${own[0]!.lab}`;
     return summarized(notesOnOutdated(own, grades), items,
       [`submission needs ${need}`, `submissions need ${need}`]);

@@ -24,7 +24,7 @@ import {isAnonymous} from '../reports/anonymous-view';
 import {isUnmatched, isWithdrawnWhole, NO_TERM} from '../reports/senders';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter, mapGradesByPerson,
+  asHarmless, confirmableByLab, IN_TEXT, joinedMatter, listingMatter,
   matterTexts, unlessConfirmed,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
@@ -72,18 +72,17 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   const graded = [...everybody].filter(([, own]) => own.some(name => names?.has(name) !== false));
   const withActs = grades.acts.flatMap(namedStudents).flatMap(who => grades.people.find(who));
   const owners = new Set([...[...grades.people.owners.values()].flat(), ...withActs]);
-  const gradesByPerson = mapGradesByPerson(grades);
   const listItems = (isMeant: (person: Person) => boolean) =>
     graded.filter(([person]) => owners.has(person) && isMeant(person)).map(([person, own]) => ({
       shown: studentLabel(person, own), people: [person],
-      submission: gradesByPerson.get(person)?.submission,
+      submission: grades.gradeOf(person)?.submission,
     }));
   const hidden = findHiddenStudents(grades);
   const namesakes = findNamesakeSenders(grades.people);
   const unlisted = listItems(person => grades.people.isUnlisted(person) && !hidden.has(person) &&
-    !namesakes.has(person) && !isWithdrawnWhole(gradesByPerson.get(person)));
+    !namesakes.has(person) && !isWithdrawnWhole(grades.gradeOf(person)));
   const anonymous = unlisted.filter(({people}) => {
-    const grade = gradesByPerson.get(people[0]!);
+    const grade = grades.gradeOf(people[0]!);
     return grade !== undefined && isUnmatched(grade);
   });
   const waiting = listingMatter('In no gradebook, because they are not in students.csv',
@@ -120,10 +119,10 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
 
 /** A roster would end the anonymity, so the remedy is not that of a waiting sender. */
 function findWaitingForNames(
-  all: readonly MatterItem[], {rowOf, grades}: ClassGrades,
+  all: readonly MatterItem[], {standingOf, grades}: ClassGrades,
 ): readonly Matter[] {
   const labsByName = new Map(grades.map(grade =>
-    [grade.submission, rowOf(grade)?.handIns.flatMap(({assignment}) => assignment) ?? []]));
+    [grade.submission, standingOf(grade).handIns.flatMap(({assignment}) => assignment)]));
   const items = all.map(item => ({...item, labs: labsByName.get(item.submission ?? '') ?? []}));
   const isOfMoodle = hasMoodleName(items.map(({submission = ''}) => submission));
   const remedy = isOfMoodle ? `Grade the download again, and give ${GIVE_WORKSHEET}`
@@ -150,8 +149,8 @@ function findRestoredIds({people}: ClassGrades): readonly Matter[] {
 function notesOnPolicyNames(grades: ClassGrades, options = {onlyDoubts: false}): readonly string[] {
   const {teams, currentIds} = grades.people;
   const all = grades.grades.map(grade => {
-    const declared = grades.rowOf(grade)?.people.flatMap(person => teams.listNames(person)) ?? [];
-    const names = [...new Set([...grades.namesOf(grade), ...declared])];
+    const declared = grades.peopleOf(grade).flatMap(person => teams.listNames(person));
+    const names = [...new Set([...grades.standingOf(grade).names, ...declared])];
     return {names, students: studentsOf(grade)};
   });
   return notesOnStudents(grades.run.policy, all, currentIds, options);

@@ -67,17 +67,17 @@ export function withdrawHandIn(course: CourseFolder, request: WithdrawRequest): 
   });
 }
 
-function hasMissed({grades, people, rowOf}: ClassGrades, word: string, lab: number): boolean {
+function hasMissed({people, gradeOf}: ClassGrades, word: string, lab: number): boolean {
   const {person} = findAllInClass(people, word, lab)[0]!;
-  return grades.some(grade => rowOf(grade)?.people.includes(person) && grade.missed?.includes(lab));
+  return gradeOf(person)?.missed?.includes(lab) === true;
 }
 
 function chooseHandIn(
-  {grades, rowOf}: ClassGrades, {person, label}: FoundStudent, lab: number, asked?: string,
+  {people, gradeOf}: ClassGrades, {person, label}: FoundStudent, lab: number, asked?: string,
 ): HandIn {
-  const grade = grades.find(other => rowOf(other)?.people.includes(person));
-  const row = grade && rowOf(grade);
-  const handIns = row?.handIns.filter(({assignment}) => assignment.includes(lab)) ?? [];
+  const grade = gradeOf(person);
+  const handIns = people.standingOf(person)?.handIns
+    .filter(({assignment}) => assignment.includes(lab)) ?? [];
   if (handIns.length === 0) throw new WrongUse(`${label} has no submission for lab ${lab}`);
   const checksums = handIns.map(({digest}) => (digest === '' ? 'refused' : checksumOf(digest)));
   const counted = grade?.labs.find(graded => graded.lab === lab)?.checksum;
@@ -104,10 +104,10 @@ function notesOnLacking(grades: ClassGrades, setup: Setup): readonly string[] {
   if (setup.isOneSubmission === true || setup.run.only !== undefined) return [];
   return labsWorthPoints(setup.run).flatMap(lab => {
     const present = new Set(listGiven(grades, setup, lab).flatMap(given => people.ownersOf(given)));
-    const lacking = people.rows
-      .filter(row => row.handIns.some(({assignment}) => assignment.includes(lab)))
-      .flatMap(row => row.people.filter(person => !present.has(person))
-        .map(person => studentLabel(person, row.names)));
+    const lacking = people.standings
+      .filter(({handIns}) => handIns.some(({assignment}) => assignment.includes(lab)))
+      .filter(({person}) => !present.has(person))
+      .map(({person, names}) => studentLabel(person, names));
     const isMostOfClass = lacking.length > present.size;
     if (isMostOfClass && listLacking(grades, setup, lab).length === 0) {
       return `The earlier submissions of ${counted(lacking.length, 'other student')} still count ` +

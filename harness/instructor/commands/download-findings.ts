@@ -286,8 +286,8 @@ export function listLacking(grades: ClassGrades, listing: Listing, lab: number):
   const present = new Set(listGiven(grades, listing, lab).flatMap(given => people.ownersOf(given)));
   const isEarlier = ({assignment, at = ''}: HandIn): boolean =>
     assignment.includes(lab) && at <= (listing.listedAt ?? at);
-  const lacking = people.rows.filter(row => !row.people.some(person => present.has(person)))
-    .flatMap(row => row.handIns.findLast(isEarlier) ?? []);
+  const lacking = [...new Set(people.standings.filter(({person}) => !present.has(person))
+    .flatMap(({handIns}) => handIns.findLast(isEarlier) ?? []))];
   // A folder of a few latecomers lacks most of the class, as it should.
   return lacking.length > present.size ? [] : lacking.map(({digest}) => checksumOf(digest));
 }
@@ -308,7 +308,7 @@ function findLeftBehind(
   // A classmate may have handed in the same files.
   const present = new Set(listPresent(findRun(act, grades), grades));
   const absent = grades.grades
-    .filter(grade => !grades.rowOf(grade)?.people.some(person => present.has(person)));
+    .filter(grade => !grades.peopleOf(grade).some(person => present.has(person)));
   const items = absent.flatMap(({submission, labs}) => [...new Set(checksums)].flatMap(checksum => {
     const left = labs.find(own => own.checksum === checksum && act.labs.includes(own.lab));
     const doubt = {kind: 'left behind', facts: [checksum]};

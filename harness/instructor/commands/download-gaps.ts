@@ -107,7 +107,7 @@ function findLeftOutLabs(
 ): readonly Gap[] {
   if (gradings.every(({labsLeftOut}) => labsLeftOut === undefined)) return [];
   const {excused = [], withdrawn = []} = grade;
-  const {handIns = []} = grades.rowOf(grade) ?? {};
+  const {handIns} = grades.standingOf(grade);
   const settled = [...excused, ...withdrawn, ...handIns.flatMap(({assignment}) => assignment)];
   const open = allLabs()
     .filter(lab => worthOf(grades.run.policy, lab) > 0 && !settled.includes(lab.number));
@@ -125,7 +125,7 @@ function listStudentLabs(grades: ClassGrades): readonly StudentLab[] {
     for (const owner of owners) linesByPerson.set(owner, [...linesByPerson.get(owner) ?? [], line]);
   }
   return grades.grades.flatMap(grade => {
-    const lines = linesByPerson.get(grades.rowOf(grade)?.people[0]) ?? [];
+    const lines = linesByPerson.get(grades.standingOf(grade).person) ?? [];
     if (lines.every(({stated}) => stated.attemptAt === undefined)) return [];
     const {excused = []} = grade;
     return grades.labs.filter(({lab}) => !excused.includes(lab)).map(({lab}) => {

@@ -12,7 +12,6 @@ import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
 import {listWorksheets} from '../journal/worksheets';
 import {referToPerson} from '../people/find-student';
-import {splitRow} from '../people/people';
 import type {Person} from '../people/register';
 import {isOfClass} from '../points/class-download';
 import type {ClassGrades} from '../points/class-grades';
@@ -108,9 +107,9 @@ function listDue(lab: number, {line, atMs}: Download, grades: ClassGrades): read
   const {people, reach} = grades;
   const excused = new Set(line.members.filter(member => member.excused?.includes(lab))
     .flatMap(member => people.behind(member, line)));
-  return people.rows.flatMap(splitRow)
-    .filter(row => !joinSettings(reach.settingsFor(row)).excused?.includes(lab))
-    .filter(row => grades.findDeadlineMs(row, lab) < atMs)
-    .flatMap(row => row.people)
+  return people.standings
+    .filter(({person}) => !joinSettings(reach.settingsFor(person)).excused?.includes(lab))
+    .filter(standing => grades.findDeadlineMs(standing, lab) < atMs)
+    .map(({person}) => person)
     .filter(person => !people.isUnlisted(person) && !excused.has(person));
 }

@@ -88,7 +88,7 @@ async function mergeAndLeave(
     copyFindings(named.map(source => path.dirname(source)), outFolder, merged);
     const strangers = from === undefined ? []
       : notesOnStudents(from.policy, merged.grades.map(grade =>
-        ({names: merged.namesOf(grade), students: studentsOf(grade)})));
+        ({names: merged.standingOf(grade).names, students: studentsOf(grade)})));
     const idle = lines.length === 0 ? [] : naming('In the roster, but nothing was handed in',
       merged.grades.filter(one => one.handedInNothing === true).map(one => one.submission));
     const moves = scope && movesSince(before, merged, {scope});

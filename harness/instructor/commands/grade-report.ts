@@ -61,7 +61,7 @@ export function report(
   const say = (line: string): void => print(tidy(line, look));
   const {grades} = classGrades;
   const shown = grades.filter(grade => only === undefined ||
-    classGrades.rowOf(grade)?.handIns.some(({submission}) => only.has(submission)));
+    classGrades.standingOf(grade).handIns.some(({submission}) => only.has(submission)));
   print('');
   for (const line of table(shown, labsOfTable(shown, classGrades))) say(line);
   if (shown.length < grades.length) {

@@ -76,7 +76,7 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
 
 /** Before schema 12 a confirmation was a comment, so a marker may have typed over it since. */
 function wasEverConfirmed(code: string, grade: Grade, grades: ClassGrades): boolean {
-  const entries = grades.rowOf(grade)?.people.flatMap(person => grades.entries.all(person)) ?? [];
+  const entries = grades.peopleOf(grade).flatMap(person => grades.entries.all(person));
   return entries.some(({history}) => history.some(({text}) => text.includes(code)));
 }
 

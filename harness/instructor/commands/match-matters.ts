@@ -15,7 +15,7 @@ import {
 import type {MatchKind} from '../points/unsure-matches';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  confirmableMatter, describeHandIn, IN_TEXT, listingMatter, mapGradesByPerson,
+  confirmableMatter, describeHandIn, IN_TEXT, listingMatter,
 } from '../reports/matters';
 
 const OPENINGS: Readonly<Record<MatchKind, string>> = {
@@ -44,11 +44,10 @@ export function findMatchMatters(grades: ClassGrades): readonly Matter[] {
 
 function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
-  const gradesByPerson = mapGradesByPerson(grades);
   return listUnsureMatches(people).flatMap(matches => {
     const {how, parts, doubt} = matches;
     const items = parts.map(part => ({
-      ...describeHandIn(part.handIn, grades, gradesByPerson),
+      ...describeHandIn(part.handIn, grades),
       ...how === 'by name alone' && {shown: `${part.handIn.submission} as ${listOwners(part)}`},
     }));
     const matters = listingMatter(withRemedy(how, grades), items,
@@ -61,10 +60,9 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
 }
 
 function findDisputedOwners(grades: ClassGrades): readonly Matter[] {
-  const gradesByPerson = mapGradesByPerson(grades);
   const items = listStandingParts(grades.people)
     .filter(({sighting}) => sighting.confirmed === 'disputed')
-    .map(({handIn}) => describeHandIn(handIn, grades, gradesByPerson));
+    .map(({handIn}) => describeHandIn(handIn, grades));
   return listingMatter('Two clones have confirmed different students for these uploads, so they ' +
     'count for nobody yet', items,
   ['upload was confirmed for two students', 'uploads were confirmed for two students'],

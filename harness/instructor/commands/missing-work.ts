@@ -14,7 +14,7 @@ import type {ActLine} from '../journal/acts';
 import {listWorksheets, saysNoSubmission, saysReopened} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import {nameList} from '../people/name-list';
-import type {Row} from '../people/people';
+import type {Standing} from '../people/standings';
 import type {Person} from '../people/register';
 import {handedIn} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
@@ -36,7 +36,7 @@ const WORDS =
 
 interface Overdue {
   readonly person: Person;
-  readonly row: Row;
+  readonly standing: Standing;
   readonly deadlineMs: number;
   readonly isWithdrawn: boolean;
   /** Her row in Moodle's worksheets, or a partner's that stands in the way of her 0. */
@@ -55,7 +55,7 @@ export function findMissingWork(grades: ClassGrades): readonly Matter[] {
     const causes = listOpenCauses(lab, grades);
     if (causes.length === 0) return [];
     const items = causes.flatMap(({students}) => students).map(student =>
-      ({shown: labelOf(student), submission: student.row.name, labs: [lab]}));
+      ({shown: labelOf(student), submission: student.standing.name, labs: [lab]}));
     const hasSeveralCodes = causes.length > 1 && canConfirm(grades);
     const text = [
       `No submission for lab ${lab}, and no 0 yet`,
@@ -84,11 +84,11 @@ export function bringsWitness(act: ActLine, grades: ClassGrades): boolean {
 }
 
 function listUnwitnessed(lab: number, grades: ClassGrades): readonly Overdue[] {
-  return grades.grades.filter(({unwitnessed}) => unwitnessed?.includes(lab)).flatMap(grade => {
-    const row = grades.rowOf(grade)!;
-    const deadlineMs = grades.findDeadlineMs(row, lab);
+  return grades.grades.filter(({unwitnessed}) => unwitnessed?.includes(lab)).map(grade => {
+    const standing = grades.standingOf(grade);
+    const deadlineMs = grades.findDeadlineMs(standing, lab);
     const isWithdrawn = grade.withdrawn?.includes(lab) === true;
-    return row.people.map(person => ({person, row, deadlineMs, isWithdrawn}));
+    return {person: standing.person, standing, deadlineMs, isWithdrawn};
   });
 }
 
@@ -105,8 +105,8 @@ function withMoodleRows(
   });
 }
 
-function labelOf({person, row}: Overdue): string {
-  return studentLabel(person, row.names);
+function labelOf({person, standing}: Overdue): string {
+  return studentLabel(person, standing.names);
 }
 
 function listOpenCauses(lab: number, grades: ClassGrades): readonly Cause[] {

@@ -54,7 +54,7 @@ class WorksheetCheck {
     const entries = findMoodleEntries(grades.acts, grades.people, lab);
     this.rows = grades.grades
       .filter(({labs}) => labs.some(graded => graded.lab === lab))
-      .flatMap(grade => (grades.rowOf(grade)?.people ?? [])
+      .flatMap(grade => grades.peopleOf(grade)
         .flatMap(person => entries.get(person) ?? [])
         .map(entry => ({grade, entry})));
   }
@@ -212,7 +212,7 @@ class WorksheetCheck {
   /** A grade has the name of its newest upload, which may be for another lab. */
   private isOfDefaultGroup(grade: Grade): boolean {
     const checksum = grade.labs.find(({lab}) => lab === this.lab)?.checksum;
-    const counting = this.grades.rowOf(grade)?.handIns.findLast(({asked, digest}) =>
+    const counting = this.grades.standingOf(grade).handIns.findLast(({asked, digest}) =>
       asked.includes(this.lab) && (checksum === undefined || checksumOf(digest) === checksum));
     return UNNUMBERED.test(counting?.submission ?? '');
   }

@@ -82,7 +82,7 @@ function joinRevealed(
     .find({...old.who, ...definedFields({checksum: old.grade.labs[0]?.checksum})})
     .map(author => ({author, old})));
   return pairs.filter(({before}) => claims.every(({old}) => old !== before)).map(pair => {
-    const people = (pair.after && grades.rowOf(pair.after.grade)?.people) ?? [];
+    const people = pair.after ? grades.peopleOf(pair.after.grade) : [];
     const own = claims.filter(({author}) => people.includes(author)).map(({old}) => old);
     return {...pair, before: own.reduce(addLackingCells, pair.before)};
   });

@@ -18,7 +18,7 @@ import {studentLabel} from '../points/point-changes';
 import {listOwnerItems, listStandingParts} from '../points/unsure-matches';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  confirmableMatter, describeHandIn, IN_TEXT, listingMatter, mapGradesByPerson, summarizeItems,
+  confirmableMatter, describeHandIn, IN_TEXT, listingMatter, summarizeItems,
 } from '../reports/matters';
 import {NO_TERM} from '../reports/senders';
 
@@ -50,7 +50,7 @@ export function findNamesakes(grades: ClassGrades): readonly Matter[] {
   const senders = findNamesakeSenders(people);
   const standing = new Set(listStandingParts(people).flatMap(({named}) => named));
   const names = grades.grades.filter(grade => {
-    const own = grades.rowOf(grade)?.people ?? [];
+    const own = grades.peopleOf(grade);
     if (own.some(person => offered.has(person))) return false;
     return grade.maybeAlso !== undefined ||
       own.some(person => senders.has(person) && standing.has(person));
@@ -84,7 +84,7 @@ function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): reado
     const parts = [{...part, named: [student]}];
     const [matter] = listingMatter('A student of the same name was taken off students.csv, so ' +
       'this upload counts for nobody yet',
-    [describeHandIn(part.handIn, grades, mapGradesByPerson(grades))],
+    [describeHandIn(part.handIn, grades)],
     ['upload may be of a student who has left', 'uploads may be of students who have left'],
     `If it is from ${studentLabel(student, [])}, run ${HOW_TO_CONFIRM}. Otherwise repeat course ` +
       `grade, and name its student with ${listOwnerOptions(people)}. ${UNTIL_THEN}`);

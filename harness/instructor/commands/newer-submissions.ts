@@ -32,13 +32,13 @@ export function findNewerSubmissions(grades: ClassGrades): readonly Matter[] {
 }
 
 function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
-  const {acts, people, grades, rowOf} = classGrades;
+  const {acts, people, grades, peopleOf} = classGrades;
   const entryByPerson = findMoodleEntries(acts, people, lab);
   const findSeenMs = makeSeenTimeSearch(classGrades, lab);
   const listEntries = (grade: Grade): readonly WorksheetEntry[] =>
-    rowOf(grade)?.people.flatMap(person => entryByPerson.get(person) ?? []) ?? [];
+    peopleOf(grade).flatMap(person => entryByPerson.get(person) ?? []);
   const newer = grades.filter(({unwitnessed}) => !unwitnessed?.includes(lab)).flatMap(grade => {
-    const seenMs = findSeenMs(rowOf(grade)?.people ?? []);
+    const seenMs = findSeenMs(peopleOf(grade));
     // The time in a reopened row is that of the reopening.
     const times = listEntries(grade).filter(entry => !saysReopened(entry))
       .flatMap(({submittedAt}) => submittedAt ?? []).filter(time => Date.parse(time) > seenMs);
@@ -47,7 +47,7 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
   const confirmed = listConfirmedReopenings(classGrades, lab);
   const isZeroConfirmed = (grade: Grade): boolean =>
-    rowOf(grade)!.people.some(person => confirmed.includes(person));
+    peopleOf(grade).some(person => confirmed.includes(person));
   const zeros = grades
     .filter(grade => grade.missed?.includes(lab) && !grade.withdrawn?.includes(lab))
     .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))

@@ -10,32 +10,25 @@ import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
 import {settledPoints} from '../points/grade';
-import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import type {Grant} from '../points/reach';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, mapGradesByPerson, unlessConfirmed} from '../reports/matters';
+import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {countedChecksum, findRivalUploads} from './rival-uploads';
 
-type GradesByPerson = ReadonlyMap<Person, Grade>;
-
 export function findPartnerMatters(grades: ClassGrades): readonly Matter[] {
-  const gradesByPerson = mapGradesByPerson(grades);
-  return [
-    ...findUnnamed(grades, gradesByPerson), ...findRivalUploads(grades),
-    ...findPartnersApart(grades, gradesByPerson),
-  ];
+  return [...findUnnamed(grades), ...findRivalUploads(grades), ...findPartnersApart(grades)];
 }
 
-function findUnnamed({reach, rowOf}: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+function findUnnamed({reach, gradeOf, standingOf}: ClassGrades): readonly Matter[] {
   const listItems = (isOfChangedTeam: boolean): readonly MatterItem[] =>
     reach.listUnnamed()
       .filter(({grant}) => grant.isOfChangedTeam === isOfChangedTeam)
       .flatMap(({grant, unnamed}) => unnamed.flatMap(person => {
-        const grade = byPerson.get(person);
+        const grade = gradeOf(person);
         if (grade === undefined) return [];
-        const label = studentLabel(person, rowOf(grade)!.names);
+        const label = studentLabel(person, standingOf(grade).names);
         return {shown: `${label} (${describeGrant(grant)})`, submission: grade.submission};
       }));
   return [
@@ -58,19 +51,21 @@ function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant
 }
 
 /** Finds the students who stay on a shared submission, while a partner's own one counts for her. */
-function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+function findPartnersApart(grades: ClassGrades): readonly Matter[] {
   const describe = (person: Person, lab: number): string => {
-    const grade = byPerson.get(person)!;
-    const label = studentLabel(person, grades.rowOf(grade)!.names);
+    const grade = grades.gradeOf(person)!;
+    const label = studentLabel(person, grades.standingOf(grade).names);
     return `${label} has ${settledPoints({...grade, adjustments: []}, lab) ?? 0}`;
   };
-  const items = [...byPerson].flatMap(([person, grade]) => grade.labs.flatMap(({lab}) =>
-    listLeavers(person, lab, {grades, byPerson}).flatMap(leaver => {
-      const checksums = [person, leaver].map(one => countedChecksum(byPerson.get(one)!, lab));
+  const items = grades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
+    const {person} = grades.standingOf(grade);
+    return listLeavers(person, lab, grades).flatMap(leaver => {
+      const checksums = [person, leaver].map(one => countedChecksum(grades.gradeOf(one)!, lab));
       const shown = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
       const doubt = {kind: 'apart', people: [person, leaver], facts: [checksums]};
       return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
-    })));
+    });
+  }));
   return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
     'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2' +
     `${adviseConfirming('otherwise', grades)})`, items,
@@ -78,17 +73,15 @@ function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): reado
 }
 
 /** Lists the co-owners of her counted submission who have other points from work that she lacks. */
-function listLeavers(
-  person: Person, lab: number, {grades, byPerson}: {grades: ClassGrades; byPerson: GradesByPerson},
-): readonly Person[] {
-  const grade = byPerson.get(person)!;
-  const own = grades.rowOf(grade)!.handIns.filter(({asked}) => asked.includes(lab));
+function listLeavers(person: Person, lab: number, grades: ClassGrades): readonly Person[] {
+  const grade = grades.gradeOf(person)!;
+  const own = grades.standingOf(grade).handIns.filter(({asked}) => asked.includes(lab));
   const findOwn = (checksum: string | undefined): readonly HandIn[] =>
     own.filter(({digest}) => checksumOf(digest) === checksum);
   const owners = findOwn(countedChecksum(grade, lab)).flatMap(one => grades.people.ownersOf(one));
   const points = grade.labs.find(one => one.lab === lab)?.points;
   return [...new Set(owners)].filter(partner => {
-    const theirs = byPerson.get(partner)?.labs.find(one => one.lab === lab);
+    const theirs = grades.gradeOf(partner)?.labs.find(one => one.lab === lab);
     if (theirs === undefined || theirs.points === points) return false;
     return findOwn(theirs.checksum).length === 0;
   });

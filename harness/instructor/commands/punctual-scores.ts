@@ -20,7 +20,7 @@ import type {MatterItem} from '../reports/matters';
 
 export function findPunctualScores(grades: ClassGrades): readonly Matter[] {
   const items = grades.grades.flatMap(grade => {
-    const handIns = grades.rowOf(grade)?.handIns ?? [];
+    const handIns = grades.standingOf(grade).handIns;
     const exported = handIns.filter(({stated}) => stated.platformScores !== undefined);
     const newestByLabs = new Map(exported.map(handIn => [handIn.asked.join(), handIn]));
     return [...newestByLabs.values()].flatMap(handIn => compareWithPunctual(handIn, grade, grades));
@@ -42,7 +42,7 @@ function compareWithPunctual(
   const best = platformScores!.earlier.findLast(earlier =>
     labs.some(lab => !isLate(earlier.submittedAt, lab, {grade, policy})));
   if (best === undefined) return [];
-  const isGraded = grades.rowOf(grade)!.handIns.some(({asked, stated}) =>
+  const isGraded = grades.standingOf(grade).handIns.some(({asked, stated}) =>
     stated.submittedAt === best.submittedAt && labs.every(lab => asked.includes(lab)));
   const points = pointsToCompare(handIn, grade, best.score);
   if (isGraded || roundPoints(best.score) <= points) return [];

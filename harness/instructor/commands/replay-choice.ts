@@ -39,7 +39,7 @@ export interface ReplayChoice {
  * @throws WrongUse
  */
 export function findGrade(classGrades: ClassGrades, word: string): Grade {
-  const {grades, people, rowOf} = classGrades;
+  const {grades, people, gradeOf} = classGrades;
   for (const grade of grades) {
     const labs = grade.labs.filter(({checksum}) => checksum === word);
     if (labs.length > 0) return {...grade, labs};
@@ -47,17 +47,19 @@ export function findGrade(classGrades: ClassGrades, word: string): Grade {
   const ofGroup = findGroupGrade(classGrades, word.normalize());
   if (ofGroup !== undefined) return ofGroup;
   const {person, label} = findInClass(people, word);
-  const grade = grades.find(other => rowOf(other)?.people.includes(person));
+  const grade = gradeOf(person);
   if (grade === undefined) throw new WrongUse(`${label} has no graded submission`);
   return grade;
 }
 
 /** A group's name belongs to one assignment, so other students may have it in another lab. */
-function findGroupGrade({grades, people, rowOf}: ClassGrades, name: string): Grade | undefined {
+function findGroupGrade(
+  {grades, people, standingOf}: ClassGrades, name: string,
+): Grade | undefined {
   const members = [...people.everybody.values()].filter(names => names.includes(name));
   if (members.length < 2) return undefined;
   const named = grades.flatMap(grade => {
-    const handIns = rowOf(grade)?.handIns.filter(({submission}) => submission === name) ?? [];
+    const handIns = standingOf(grade).handIns.filter(({submission}) => submission === name);
     const labs = grade.labs.filter(({lab}) => handIns.some(({asked}) => asked.includes(lab)));
     return labs.map(lab => ({grade, lab}));
   });

@@ -67,17 +67,17 @@ function describeRivals(place: LabOfTeam): readonly (MatterItem & {readonly isLo
 
 /** Each uploader has one rival: the upload that would count if nobody else had uploaded. */
 function listRivals({lab, grade, grades}: LabOfTeam): readonly Rival[] {
-  const row = grades.rowOf(grade)!;
-  const shared = row.handIns
+  const {handIns} = grades.standingOf(grade);
+  const shared = handIns
     .filter(({asked, digest}) => asked.includes(lab) && digest !== '')
     .filter(handIn => grades.people.ownersOf(handIn).length > 1);
   if (!haveDifferentCode(shared, lab)) return [];
   const byUploader = groupedBy(shared, identifyUploader);
   if (byUploader.size < 2) return [];
   // The other labs stay, because they decide how much free time this one has.
-  const ofOtherLabs = row.handIns.filter(({asked}) => !asked.includes(lab));
+  const ofOtherLabs = handIns.filter(({asked}) => !asked.includes(lab));
   const rivals = [...byUploader.values()].flatMap(own => {
-    const alone = grades.gradeFrom(row, [...ofOtherLabs, ...own]);
+    const alone = grades.gradeFrom(grade, [...ofOtherLabs, ...own]);
     const handIn = own.findLast(({digest}) => checksumOf(digest) === countedChecksum(alone, lab));
     return handIn === undefined ? [] : {handIn, points: pointsOfTests(alone, lab)};
   });

@@ -14,9 +14,8 @@ import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
   if (Object.keys(policy.sections ?? {}).length === 0) return [];
-  const members = people.rows.flatMap(({name, students}) =>
-    students.flatMap(student => listTutorGroupsOf(student, policy))
-      .map(section => ({section, submission: name})));
+  const members = people.standings.flatMap(({name, person}) =>
+    listTutorGroupsOf(person.student, policy).map(section => ({section, submission: name})));
   const items = members.filter(({section}) => !isSectionOfPolicy(section, policy))
     .filter(member =>
       !members.some(other => other !== member && isSameSection(other.section, member.section)))

@@ -23,7 +23,7 @@ import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  describeHandIn, IN_TEXT, listingMatter, mapGradesByPerson, unlessConfirmed,
+  describeHandIn, IN_TEXT, listingMatter, unlessConfirmed,
 } from '../reports/matters';
 
 /** @param moves the lines about the points that the edit moves. */
@@ -72,12 +72,11 @@ export function findTeamMatters(grades: ClassGrades): readonly Matter[] {
 }
 
 export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
-  const gradesByPerson = mapGradesByPerson(grades);
   const items = (course.classList().teamSlips ?? []).flatMap(({kind, shown, members, labs}) => {
     const people = members.flatMap(({student}) =>
       (student === undefined ? [] : grades.people.find({student, submission: ''})));
     const inDoubt = labs.filter(lab => kind !== 'team of one' ||
-      people.some(person => hasMissed(gradesByPerson.get(person), lab)));
+      people.some(person => hasMissed(grades.gradeOf(person), lab)));
     if (inDoubt.length === 0) return [];
     return unlessConfirmed({shown, labs: inDoubt}, {kind, people, facts: []}, grades);
   });
@@ -96,13 +95,12 @@ function hasMissed(grade: Grade | undefined, lab: number): boolean {
 
 function findOtherOwners(grades: ClassGrades): readonly Matter[] {
   const changesByLab = groupedBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
-  const gradesByPerson = mapGradesByPerson(grades);
   const items = [...changesByLab].flatMap(([lab, own]) => {
     const moves = [...new Set(own.map(describeChange))];
     const facts = [...new Set(own.map(({submission, before, after}) =>
       JSON.stringify([submission, before.length, after.length])))].sort();
     const people = [...new Set(own.flatMap(({before, after}) => [...before, ...after]))];
-    const [grade] = people.flatMap(person => gradesByPerson.get(person) ?? []);
+    const [grade] = people.flatMap(person => grades.gradeOf(person) ?? []);
     if (grade === undefined) return [];
     // A lab's file of teams is right or wrong as a whole, so the lab is one item.
     const item = {shown: nameList(moves), submission: grade.submission, labs: [lab]};
@@ -117,11 +115,10 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
 function findDifferences(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
   if (people.teams.all.length === 0) return [];
-  const gradesByPerson = mapGradesByPerson(grades);
   const items = people.parts.flatMap(part => part.handIn.assignment
     .filter(lab => !people.isWithdrawn(part.handIn, lab) && differsFromTeams(part, lab, people))
     .map(lab => ({
-      ...describeHandIn(part.handIn, grades, gradesByPerson), labs: [lab],
+      ...describeHandIn(part.handIn, grades), labs: [lab],
       shown: `${part.handIn.submission} in lab ${lab} counts for ${listOwners(part.owners)}`,
     })));
   const list = hasMoodleName(items.map(({shown}) => shown))

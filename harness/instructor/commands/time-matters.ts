@@ -21,7 +21,7 @@ export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
       const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
       return {submission, labs: [lab, ...rivals]};
     });
-    const names = own.flatMap(({grade}) => grades.namesOf(grade));
+    const names = own.flatMap(({grade}) => grades.standingOf(grade).names);
     const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${
       adviseOnTimes(lab, names, grades)}. Waiting`;
     return listingMatter(what, items,

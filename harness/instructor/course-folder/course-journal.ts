@@ -15,7 +15,7 @@ import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {RUBRIC} from '../points/entries';
 import type {Grade} from '../points/grade';
-import type {Row} from '../people/people';
+import type {Person} from '../people/register';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {RulesChange} from '../journal/former-rules';
 import type {GivenLine} from '../journal/given';
@@ -266,17 +266,17 @@ export function currentGrades(course: CourseFolder): ClassGrades {
   return new CourseJournal(course).currentGrades();
 }
 
-/** A mark for some students leaves the grades of all other groups as they are. */
-function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Row, Grade> {
-  const unchanged = new Map<Row, Grade>();
+/** A mark for some students leaves the grades of all others as they are. */
+function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Person, Grade> {
+  const unchanged = new Map<Person, Grade>();
   // A use repeats a known version of its item, which changes nothing for anybody else.
   const isPersonal = act.type === 'edit' && act.changes.every(({who, id}) =>
     who !== undefined || before.entries.versions(RUBRIC, [id]).length > 0);
   if (!isPersonal) return unchanged;
   const marked = new Set(namedStudents(act).flatMap(who => before.people.find(who)));
   for (const grade of before.grades) {
-    const row = before.rowOf(grade)!;
-    if (!(row.team ?? row).people.some(person => marked.has(person))) unchanged.set(row, grade);
+    const {person} = before.standingOf(grade);
+    if (!marked.has(person) && grade.students === undefined) unchanged.set(person, grade);
   }
   return unchanged;
 }

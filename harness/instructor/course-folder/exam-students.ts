@@ -20,9 +20,9 @@ export interface ExamStudents {
   readonly strangers: readonly string[];
 }
 
-/** @param rows of the course's results, each with its newest submission's name first. */
+/** @param known are the students in the results, each with her newest submission's name first. */
 export function withListedStudents(
-  all: readonly Submission[], members: readonly Member[], rows: readonly Named[],
+  all: readonly Submission[], members: readonly Member[], known: readonly Named[],
 ): ExamStudents {
   const lists = [indexClassList(members)];
   const lookUp = (word: string): readonly Student[] | undefined =>
@@ -38,7 +38,7 @@ export function withListedStudents(
   const submissions = all.map(submission => {
     const {name} = submission;
     const stated = studentsOf(submission);
-    const graded = rows.filter(({names}) => names[0] === name).flatMap(row => row.students);
+    const graded = known.filter(({names}) => names[0] === name).flatMap(({students}) => students);
     // Platforms name a group by its title or by one member's number, and give no id with either.
     const isSure = stated.some(({id, email}) => (id ?? email) !== undefined);
     const found = isSure ? stated : lookUp(name) ?? (graded.length > 0 ? graded : stated);

@@ -17,7 +17,6 @@ import {isInSection} from '../people/listed-sections';
 import {SECTIONS} from '../people/lists/roster';
 import type {Table} from '../people/lists/table';
 import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
-import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
@@ -56,10 +55,10 @@ export class RecordedClass {
   hasGrade(member: Member): boolean {
     const person = this.find(member);
     if (person === undefined) return false;
-    const {grades, rowOf, acts, people} = this.grades()!;
-    const grade = grades.find(one => rowOf(one)?.people.includes(person));
+    const {gradeOf, standingOf, acts, people} = this.grades()!;
+    const grade = gradeOf(person);
     if (grade === undefined) return false;
-    if (rowOf(grade)!.handIns.length > 0 || grade.total > 0) return true;
+    if (standingOf(grade).handIns.length > 0 || grade.total > 0) return true;
     return acts.flatMap(namedStudents).some(who => people.find(who).includes(person));
   }
 
@@ -77,7 +76,7 @@ export class RecordedClass {
   private wasListedIn(section: string, person: Person, labs: readonly number[]): boolean {
     const {people} = this.grades()!;
     const lists = classListsIn(people.runs);
-    const listsThen = this.rowOf(person)!.handIns
+    const listsThen = people.standingOf(person)!.handIns
       .filter(({asked}) => asked.some(lab => labs.includes(lab)))
       .map(handIn => lists.findLast(({at = ''}) => at <= (handIn.at ?? '')));
     return [...listsThen, lists.at(-1)].every(list => list?.members.some(listed =>
@@ -86,11 +85,6 @@ export class RecordedClass {
 
   private isIn({student}: Member | Person, section: string): boolean {
     return isInSection(student, section, this.grades()!.run.policy);
-  }
-
-  private rowOf(person: Person): Row | undefined {
-    const {grades, rowOf} = this.grades()!;
-    return grades.map(rowOf).find(row => row?.people.includes(person));
   }
 
   /** Results that a new course takes over have no class list yet, so anybody in them counts. */

@@ -39,7 +39,8 @@ export function findRulesChange(folder: string, grades: ClassGrades): RulesChang
 export function findFormerRules({journal, run, people, labs}: ClassGrades): number | undefined {
   const from = policyThatStands(journal?.runs ?? [])?.formerRules;
   if (from !== 3) return from;
-  const cells = new Set(people.rows.flatMap(row => labs.flatMap(({lab}) => sectionsIn(row, lab))));
+  const cells = new Set(people.standings.flatMap(standing =>
+    labs.flatMap(({lab}) => sectionsIn(standing, lab, people))));
   return [...cells].some(cell => hasGroupNewInVersion4(cell, run.policy)) ? from : undefined;
 }
 

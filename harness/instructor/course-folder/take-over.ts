@@ -129,9 +129,9 @@ export function makeTeamFiles({teams}: People): readonly TeamFileText[] {
 }
 
 /** A student without an id or an e-mail is listed under the name of their own submission. */
-function classTable({rows, everybody}: People): (readonly (string | undefined)[])[] {
+function classTable({standings, everybody}: People): (readonly (string | undefined)[])[] {
   const allNames = [...everybody.values()].flat();
-  const lines = rows.flatMap(({people}) => people).flatMap(person => {
+  const lines = standings.flatMap(({person}) => {
     const {id, name, email, section} = person.student ?? {};
     const login = (id ?? email) !== undefined ? undefined : everybody.get(person)
       ?.find(own => allNames.indexOf(own) === allNames.lastIndexOf(own));

@@ -35,7 +35,7 @@ export function findOutdated({people, labs}: ClassGrades, today: Today): readonl
   const outdated = new Map<string, Outdated>();
   for (const {lab} of labs) {
     if (today.labs?.some(({number}) => number === lab) === false) continue;
-    for (const {handIns} of people.rows) {
+    for (const {handIns} of people.standings) {
       const ofLab = handIns.filter(({asked, digest}) => asked.includes(lab) && digest !== '');
       const current = ofLab.filter(handIn => isCurrent(handIn, lab, today));
       // The last line about some files stands for all lines about them.

@@ -61,8 +61,9 @@ export function merge(folders: readonly string[], options: MergeOptions = {}): M
   const runs = wholeRuns(runsWithMembers(handIns.runs), policyFor(handIns, options, notes));
   const classGrades = classGradesOf(runs, handIns);
   const shared = new Set(splits.flat().flatMap(({run}) => handedIn(run.members)));
-  const others = classGrades.grades.filter(grade => classGrades.others.includes(grade.submission) &&
-    classGrades.namesOf(grade).some(name => shared.has(name))).map(({submission}) => submission);
+  const others = classGrades.grades.filter(grade => classGrades.others.includes(grade.submission))
+    .filter(grade => classGrades.standingOf(grade).names.some(name => shared.has(name)))
+    .map(({submission}) => submission);
   if (others.length > 0) {
     throw new CannotMerge('graded by another kit or policy than the rest: ' +
       `${others.join(', ')}; grade them again`);

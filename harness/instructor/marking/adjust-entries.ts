@@ -96,7 +96,7 @@ function warnOfRepeats(lines: readonly AdjustLine[], {entries}: ClassGrades): re
   const repeated = lines
     .filter(({points}) => points.replaces !== true && points.points !== 0)
     .filter(({person, points}) =>
-      entries.adjustmentsFor({people: [person]}).some(earlier => isSameAdjustment(earlier, points)))
+      entries.adjustmentsFor(person).some(earlier => isSameAdjustment(earlier, points)))
     .map(({label, points}) => `${label} ${signed(points.points)}`);
   if (repeated.length === 0) return [];
   return [

@@ -83,7 +83,7 @@ function isPersonal(
 ): boolean {
   if (version.isPersonal !== undefined) return version.isPersonal;
   const {people} = grades;
-  const {handIns = []} = grades.rowOf(member.grade) ?? {};
+  const {handIns} = grades.standingOf(member.grade);
   const shared = handIns.filter(handIn =>
     handIn.asked.includes(entry.lab) && people.ownersOf(handIn).some(own => own === entry.subject));
   // A corrected roster also changes the owners of earlier hand-ins, but not their statements.

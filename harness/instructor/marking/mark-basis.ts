@@ -46,8 +46,8 @@ export function countLackingPoints({run}: ClassGrades, grade: Grade, lab: number
 /** An adjustment before schema 8 has no basis, so this works out the grade at its time. */
 export function recoverBasis(grades: ClassGrades, grade: Grade, version: Version): MarkBasis {
   const {lab, act} = version;
-  const row = grades.rowOf(grade)!;
-  const gradeThen = grades.gradeFrom(row, listHandInsAt(row.handIns, act.at));
+  const {handIns} = grades.standingOf(grade);
+  const gradeThen = grades.gradeFrom(grade, listHandInsAt(handIns, act.at));
   return {lab, pointsLacking: countLackingPoints(grades, gradeThen, lab)};
 }
 

@@ -136,10 +136,10 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
 
 /** Each upload counts once and has no name, so the reveal of names or teams changes nothing. */
 function listChecksums(
-  {rowOf}: ClassGrades, students: readonly SheetStudent[], lab: number,
+  {standingOf}: ClassGrades, students: readonly SheetStudent[], lab: number,
 ): readonly string[] {
   const byUpload = new Map(students.filter(({grade}) => !isWaitingSender(grade)).map(({grade}) => {
-    const upload = rowOf(grade)?.handIns.findLast(({assignment}) => assignment.includes(lab));
+    const upload = standingOf(grade).handIns.findLast(({assignment}) => assignment.includes(lab));
     return [upload?.submission ?? grade.submission, countingChecksum(grade, lab)];
   }));
   return [...byUpload.values()].sort();

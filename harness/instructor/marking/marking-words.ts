@@ -16,8 +16,7 @@ export const KIND_WORDS: Readonly<Record<Address['kind'], string>> =
 export function describeSubject({people}: ClassGrades, subject: Subject): string {
   if (subject === RUBRIC) return RUBRIC;
   if (typeof subject === 'string') return `the mistake ${oneLine(subject)}`;
-  const row = people.rows.find(candidate => candidate.people.includes(subject));
-  return oneLine(studentLabel(subject, row?.names ?? []));
+  return oneLine(studentLabel(subject, people.standingOf(subject)?.names ?? []));
 }
 
 /** Returns a text such as 'Code review for Ada Lovelace (s17)'. */

@@ -69,7 +69,7 @@ export function hasDoubledAdjustment({adjustments = []}: Grade, lab: number): bo
 export function isOnOtherWork(
   grades: ClassGrades, {grade}: SheetStudent, basis: MarkBasis | undefined,
 ): boolean {
-  const {handIns = []} = grades.rowOf(grade) ?? {};
+  const {handIns} = grades.standingOf(grade);
   return describeReplacedSubmission(basis, {handIns, labs: grade.labs}) !== undefined;
 }
 

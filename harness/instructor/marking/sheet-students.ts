@@ -22,8 +22,9 @@ export interface SheetStudent {
 /** Each member of a group is listed, and so is everybody who has handed in nothing. */
 export function listSheetStudents(grades: ClassGrades): readonly SheetStudent[] {
   return [...grades.grades, ...grades.unreached ?? []].flatMap(grade => {
-    const {people = [], names = []} = grades.rowOf(grade) ?? {};
-    return people.map(person => ({person, grade, names, label: studentLabel(person, names)}));
+    const {names} = grades.standingOf(grade);
+    return grades.peopleOf(grade)
+      .map(person => ({person, grade, names, label: studentLabel(person, names)}));
   });
 }
 
@@ -64,7 +65,7 @@ export function listMembers(
 function findLastHandIn(
   grades: ClassGrades, {grade}: SheetStudent, lab: number,
 ): HandIn | undefined {
-  return grades.rowOf(grade)?.handIns.findLast(({asked}) => asked.includes(lab));
+  return grades.standingOf(grade).handIns.findLast(({asked}) => asked.includes(lab));
 }
 
 /** The checksum of the submission that counts in a lab; empty if there is none. */

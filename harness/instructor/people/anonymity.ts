@@ -62,8 +62,8 @@ export class Anonymity {
     return name !== undefined && isOfGroups(worksheet) && !this.listedKeys().has(fullNameKey(name));
   }
 
-  /** A row is anonymous if it is named after an anonymous submission. */
-  hidesRow({title = '', handIns}: {title?: string; handIns: readonly HandIn[]}): boolean {
+  /** A student is anonymous if her standing is named after an anonymous submission. */
+  hidesStudent({title, handIns}: {title: string; handIns: readonly HandIn[]}): boolean {
     return this.isPseudonym(title) ||
       handIns.some(handIn => handIn.submission === title && this.hides(handIn));
   }

@@ -1,17 +1,15 @@
 /**
- * Whose hand-ins are whose, over a whole term: a row for each student.
+ * Whose hand-ins are whose, over a whole term: a standing for each student.
  *
  * Platforms give the downloads of one student another name for every assignment, and groups change.
  * So results belong to people, and the register says who is behind a submission.
- * Promises: a student has one row. What the same students handed in together is one row, too. Of
- * several submissions that a student has in one folder the newest comes last.
- * Read next: register.ts; points/class-grades.ts.
+ * Promises: of several submissions that a student has in one folder, the newest comes last.
+ * Read next: register.ts; standings.ts; points/class-grades.ts.
  */
 import {checksumOf} from '../../submission/checksum';
 import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
@@ -25,27 +23,10 @@ import type {Person} from './register';
 import {ListedSections} from './listed-sections';
 import {RevealedUploads} from './revealed-uploads';
 import {Sightings} from './sightings';
+import {makeStandings} from './standings';
+import type {Standing} from './standings';
 import {classListsIn, inTime} from '../journal/telling-runs';
 import {isWithdrawnBy, withoutLab} from '../journal/withdrawals';
-
-/** What a report has a row for: a student, or several who handed in everything together. */
-export interface Row {
-  /** Of the submission, as the newest run names it. */
-  readonly name: string;
-  /** The name without the word that tells it from other rows. */
-  readonly title?: string;
-  /** All names of its submissions, the newest first; but for it, none that is another row's now. */
-  readonly names: readonly string[];
-  readonly people: readonly Person[];
-  readonly students: readonly Student[];
-  readonly handIns: readonly HandIn[];
-  /** Names of other rows that may be the same student's: only a roster can tell. */
-  readonly maybeAlso: readonly string[];
-  /** The group's row, if this member has a row apart because of points of their own. */
-  readonly team?: Row;
-  /** The tutor groups that count for each hand-in. */
-  readonly sectionsByHandIn?: ReadonlyMap<HandIn, readonly string[]>;
-}
 
 interface Seen {
   readonly person: Person;
@@ -55,8 +36,8 @@ interface Seen {
 }
 
 export class People {
-  readonly rows: readonly Row[];
-  /** Students whom the instructor has taken off the class list. They have no row. */
+  readonly standings: readonly Standing[];
+  /** Students whom the instructor has taken off the class list. They have no standing. */
   readonly removed: ReadonlySet<Person>;
   /** Students on the newest class list. */
   readonly listed: ReadonlySet<Person>;
@@ -71,6 +52,7 @@ export class People {
   readonly anonymity: Anonymity;
   readonly sightings: Sightings;
   readonly register: Register;
+  readonly sections: ListedSections;
   /** Lists the anonymous uploads that came again with names. Their authors may be unclear. */
   readonly listRevealed = computedOnce(() =>
     this.sightings.parts.filter(part => this.revealed.isReplaced(part)).map(({handIn}) => {
@@ -79,7 +61,8 @@ export class People {
     }));
   private readonly revealed: RevealedUploads;
   private readonly seen = new Map<Person, Seen>();
-  /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */
+  private readonly standingByPerson: ReadonlyMap<Person, Standing>;
+  /** A standing has a smaller copy of a hand-in that was withdrawn from one of its labs. */
   private readonly originals = new Map<HandIn, HandIn>();
   private readonly withdrawn: {person: Person; handIn: HandIn; lab: number; act: ActLine}[] = [];
   private readonly ownersByChecksum = computedOnce(() =>
@@ -109,13 +92,20 @@ export class People {
       const owners = this.findWithdrawnOwners(act, named);
       for (const person of new Set([...named, ...owners])) this.withdraw(person, act);
     }
-    const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
-    const sections = this.readSections(handIns);
-    this.rows = rows.map(row => {
-      const byHandIn = row.handIns.map(handIn =>
-        [handIn, sections.ofHandIn(handIn, this.ownersOf(handIn))] as const);
-      return {...row, sectionsByHandIn: new Map(byHandIn)};
-    });
+    const begun = inTime(handIns.runs).flatMap(({at}) => at ?? []);
+    this.standings = makeStandings(this.findConstantTeams().map(members => {
+      const ordered = inOrder(members[0]!.handIns, begun);
+      const names = [...new Set(members.flatMap(one => [...one.names].reverse()))];
+      const title = this.findTeamName(members[0]!.person, ordered) ?? names[0] ?? '';
+      return {title, names, handIns: ordered, constantTeam: members.map(one => one.person)};
+    }));
+    this.standingByPerson = new Map(this.standings.map(standing => [standing.person, standing]));
+    this.sections = this.readSections(handIns);
+  }
+
+  /** Returns nothing for a student who has left the class. */
+  standingOf(person: Person): Standing | undefined {
+    return this.standingByPerson.get(person);
   }
 
   /** Only the class list makes a student. Without one, every sender is a student. */
@@ -169,7 +159,7 @@ export class People {
       person.ids.map(id => [id, person.student?.id ?? id] as const)));
   }
 
-  /** Unlike `owners`, this also knows the hand-ins of rows. */
+  /** Unlike `owners`, this also knows the hand-ins of standings. */
   ownersOf(handIn: HandIn): readonly Person[] {
     return this.owners.get(this.original(handIn)) ?? [];
   }
@@ -178,22 +168,22 @@ export class People {
     return this.withdrawn.some(entry => entry.handIn === handIn && entry.lab === lab);
   }
 
-  withdrawnLabs({people}: Row): readonly number[] {
-    const entries = this.withdrawn.filter(({person}) => people.includes(person));
+  withdrawnLabs(person: Person): readonly number[] {
+    const entries = this.withdrawn.filter(entry => entry.person === person);
     return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
   }
 
-  /** Lists the hand-ins that staff have withdrawn from this lab of a row. */
-  withdrawnHandIns(row: Row, lab: number): readonly HandIn[] {
-    return [...new Set(this.listWithdrawn(row, lab).map(({handIn}) => handIn))];
+  /** Lists the hand-ins that staff have withdrawn from this lab of a student. */
+  withdrawnHandIns(person: Person, lab: number): readonly HandIn[] {
+    return [...new Set(this.listWithdrawn(person, lab).map(({handIn}) => handIn))];
   }
 
-  listWithdrawals(row: Row, lab: number): readonly ActLine[] {
-    return [...new Set(this.listWithdrawn(row, lab).map(({act}) => act))];
+  listWithdrawals(person: Person, lab: number): readonly ActLine[] {
+    return [...new Set(this.listWithdrawn(person, lab).map(({act}) => act))];
   }
 
-  private listWithdrawn({people}: Row, lab: number): typeof this.withdrawn {
-    return this.withdrawn.filter(entry => entry.lab === lab && people.includes(entry.person));
+  private listWithdrawn(person: Person, lab: number): typeof this.withdrawn {
+    return this.withdrawn.filter(entry => entry.lab === lab && entry.person === person);
   }
 
   private findNamed({student, submission, checksum}: StudentReference): readonly Person[] {
@@ -320,22 +310,21 @@ export class People {
     return seen;
   }
 
-  /** @param begun ISO 8601: when each run began, in order. */
-  private makeRows(begun: readonly string[]): readonly Row[] {
+  /**
+   * Groups the students who have handed in everything together. An override or an excuse reaches
+   * them all, and they count as the team of a lab that has no other.
+   */
+  private findConstantTeams(): readonly (readonly Seen[])[] {
     const numbers = new Map([...this.owners.keys()].map((handIn, n) => [handIn, n]));
-    const rows = new Map<string, Seen[]>();
-    for (const seen of this.seen.values()) {
-      if (this.removed.has(seen.person)) continue;
-      const key = seen.handIns.length === 0 ? JSON.stringify([...seen.names])
-        : seen.handIns.map(one => `${numbers.get(this.original(one))} ${one.assignment}`).join(';');
-      const handIns = [...inOrder(seen.handIns, begun)];
-      rows.set(key, [...rows.get(key) ?? [], {...seen, handIns}]);
-    }
-    return withNames([...rows.values()], seen => this.findTeamName(seen));
+    const describe = ({handIns, names}: Seen): string => (handIns.length === 0
+      ? JSON.stringify([...names])
+      : handIns.map(one => `${numbers.get(this.original(one))} ${one.assignment}`).join(';'));
+    const inClass = [...this.seen.values()].filter(({person}) => !this.removed.has(person));
+    return [...groupedBy(inClass, describe).values()];
   }
 
   /** A declared team keeps its name in the reports, whichever member has uploaded last. */
-  private findTeamName({person, handIns}: Seen): string | undefined {
+  private findTeamName(person: Person, handIns: readonly HandIn[]): string | undefined {
     const lab = handIns.at(-1)?.assignment.at(-1);
     const team = lab === undefined ? undefined : this.teams.teamOf(person, lab);
     if (team === undefined || team.members.length < 2) return undefined;
@@ -347,51 +336,4 @@ export class People {
 function findOnlyTeam(teams: readonly (readonly Person[])[]): readonly Person[] {
   const everybody = [...new Set(teams.flat())];
   return teams.some(team => team.length === everybody.length) ? everybody : [];
-}
-
-/**
- * A group that has changed leaves rows that would share its name. What a platform or a policy says
- * of '01' is meant for who has that name now.
- */
-function withNames(
-  rows: readonly (readonly Seen[])[], findTeamName: (seen: Seen) => string | undefined,
-): readonly Row[] {
-  const named = rows.map(people => {
-    const names = [...new Set(people.flatMap(one => [...one.names].reverse()))];
-    return {people, names, title: findTeamName(people[0]!) ?? names[0] ?? ''};
-  });
-  const newestNames = new Set(named.map(({names}) => names[0]));
-  const sharing = new Map<string, Student[]>();
-  for (const {people, title} of named) {
-    sharing.set(title, [...sharing.get(title) ?? [], people[0]!.person.student ?? {}]);
-  }
-  const nameOf = new Map(named.flatMap(({people, title}) => {
-    const shown = nameApart(title, people[0]!.person.student ?? {}, sharing.get(title)!);
-    return people.map(({person}) => [person, shown] as const);
-  }));
-  return named.map(({people, names, title}) => ({
-    name: nameOf.get(people[0]!.person)!, title, handIns: people[0]!.handIns,
-    names: names.filter((name, n) => n === 0 || !newestNames.has(name)),
-    people: people.map(({person}) => person),
-    students: people.flatMap(({person}) => person.student ?? []),
-    maybeAlso: people.flatMap(({person}) =>
-      [...person.maybeAlso].flatMap(other => nameOf.get(other) ?? [])),
-  })).sort((a, b) => (a.name < b.name ? -1 : 1));
-}
-
-/** Gives each member of a group a row of their own. */
-export function splitRow(team: Row): readonly Row[] {
-  if (team.people.length < 2) return [team];
-  return team.people.map(person => ({
-    ...team, team, people: [person], students: person.student === undefined ? [] : [person.student],
-    name: nameApart(team.title ?? team.names[0] ?? '', person.student ?? {}, team.students),
-  }));
-}
-
-/** Adds a word that tells a student from the others whose rows have this name, if there is one. */
-function nameApart(name: string, student: Student, all: readonly Student[]): string {
-  const keys = ['name', 'id', 'email', 'canvasId'] as const;
-  const own = keys.find(key => student[key] !== undefined &&
-    all.filter(one => one[key] === student[key]).length === 1);
-  return all.length < 2 || own === undefined ? name : `${name} (${student[own]})`;
 }

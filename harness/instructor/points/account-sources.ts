@@ -1,35 +1,35 @@
 /**
- * Finds whose extension, tutor group and excused days reached a lab of a row.
+ * Finds whose extension, tutor group and excused days reached a lab of a student.
  *
  * Promises: pure. It asks the same sources as the grade did, for one member at a time.
  * Read next: reach.ts, which says whom each of them reaches; lab-account.ts.
  */
-import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {isSameSection} from '../people/section-cells';
+import type {Standing} from '../people/standings';
 import {listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {GrantedExtension, LabAccount, TutorGroupDate} from './lab-account';
 import {lateCostsInWords} from './late-rule';
 import type {StudentPolicy} from './policy';
 import {teamIn} from './reach';
-import type {Class} from './row-grade';
+import type {Class} from './student-grade';
 
 type Origin = Omit<GrantedExtension, 'dueAt'>;
 
-interface LabOfRow {
+interface LabOfStudent {
   readonly lab: number;
-  readonly row: Row;
+  readonly standing: Standing;
   readonly members: readonly Person[];
   readonly dueFor: DueFor;
   readonly of: Class;
 }
 
 export function withSources(
-  account: LabAccount, setting: Omit<LabOfRow, 'lab' | 'members'>,
+  account: LabAccount, setting: Omit<LabOfStudent, 'lab' | 'members'>,
 ): LabAccount {
   const {lab, because, forStaff: {spent} = {}} = account;
-  const place = {...setting, lab, members: teamIn(setting.row, lab, setting.of.people)};
+  const place = {...setting, lab, members: teamIn(setting.standing, lab, setting.of.people)};
   const {late} = setting.of.run.policy;
   const usedExcuse = spent !== undefined && spent.excused > 0;
   const forStaff = {
@@ -39,14 +39,15 @@ export function withSources(
     extensions: because === 'extension' ? listExtensions(place) : [],
     excusedStudents: usedExcuse ? listExcused(place, spent.excusedDaysGiven) : [],
     members: place.members.map(person => nameMember(person, place)),
-    withdrawals: setting.of.people.listWithdrawals(setting.row, lab).map(({at, by}) => ({at, by})),
+    withdrawals: setting.of.people.listWithdrawals(setting.standing.person, lab)
+      .map(({at, by}) => ({at, by})),
     lateCosts: account.attempts.some(({delay}) => delay) ? lateCostsInWords(late) : [],
   };
   return {...account, forStaff};
 }
 
 /** The list is empty if all of the members' groups have the class's date. */
-function listTutorGroups(place: LabOfRow): readonly TutorGroupDate[] {
+function listTutorGroups(place: LabOfStudent): readonly TutorGroupDate[] {
   const {lab, members, dueFor, of: {run: {policy}}} = place;
   if (policy.sections === undefined) return [];
   const classDueAt = policy.labs[lab]?.due;
@@ -62,22 +63,22 @@ function listTutorGroups(place: LabOfRow): readonly TutorGroupDate[] {
   });
 }
 
-function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
-  const {lab, row, members, dueFor: {sectionsFor}, of: {reach, acts, run: {policy}}} = place;
+function listExtensions(place: LabOfStudent): readonly GrantedExtension[] {
+  const {lab, standing, members, dueFor: {sectionsFor}, of} = place;
+  const {reach, acts, run: {policy}} = of;
   const grant = (entry: StudentPolicy, origin: Origin): readonly GrantedExtension[] =>
     ownDueDates({entries: [entry], sectionsFor}, policy, [lab])
       .filter(({because}) => because === 'extension')
       .map(({dueAt}) => ({...origin, dueAt}));
   return members.flatMap(person => {
-    const alone = {name: '', names: [], people: [person], students: [], handIns: [], maybeAlso: []};
     const student = nameMember(person, place);
     const kept = acts.keptExtensions(person);
-    const ofActs = acts.extensionsFor([person], lab, alone).flatMap(entry => {
+    const ofActs = acts.extensionsFor([person], lab, person).flatMap(entry => {
       const extension = entry.labs![lab]!;
       if (!kept.includes(extension)) {
         return grant(entry, {student, source: 'isFromMoodle' in extension ? 'Moodle' : 'command'});
       }
-      return row.people.includes(person) ? grant(entry, {source: 'forgotten partner'}) : [];
+      return person === standing.person ? grant(entry, {source: 'forgotten partner'}) : [];
     });
     const ofPolicy = reach.extensionsFor([person], lab)
       .flatMap(entry => grant(entry, {student, source: 'policy'}));
@@ -86,14 +87,14 @@ function listExtensions(place: LabOfRow): readonly GrantedExtension[] {
 }
 
 /** A group has the excused days of the member who has the most. */
-function listExcused(place: LabOfRow, days: number): readonly string[] {
+function listExcused(place: LabOfStudent, days: number): readonly string[] {
   return place.members
     .filter(person => place.of.reach.excusedDaysOf([person], []) === days)
     .map(person => nameMember(person, place));
 }
 
-function nameMember(person: Person, {row}: LabOfRow): string {
+function nameMember(person: Person, {standing}: LabOfStudent): string {
   const {name, id, email} = person.student ?? {};
   if (name !== undefined && id !== undefined) return `${name} (${id})`;
-  return name ?? id ?? email ?? (row.people.includes(person) ? row.name : 'a partner');
+  return name ?? id ?? email ?? (person === standing.person ? standing.title : 'a partner');
 }

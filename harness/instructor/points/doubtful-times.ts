@@ -32,14 +32,14 @@ interface GivenTime {
 const SEMESTER_MS = 183 * 24 * 60 * 60 * 1_000;
 
 export function findDoubtfulTimes(classGrades: ClassGrades): readonly DoubtfulTime[] {
-  const {grades, rowOf, people, run: {policy}} = classGrades;
+  const {grades, standingOf, people, run: {policy}} = classGrades;
   if (lateRuleInWords(policy.late).length === 0) return [];
   const isCourse = people.listed.size > 0;
   const isWithdrawn = ({digest, submission}: HandIn, lab: number): boolean =>
     [...people.owners.keys()].some(handIn => handIn.digest === digest &&
       handIn.submission === submission && people.isWithdrawn(handIn, lab));
   return grades.flatMap(grade => {
-    const times = listGivenTimes(rowOf(grade)?.handIns ?? []);
+    const times = listGivenTimes(standingOf(grade).handIns);
     return grade.labs.flatMap(({lab, checksum}): readonly DoubtfulTime[] => {
       const counted =
         times.find(time => time.lab === lab && checksumOf(time.handIn.digest) === checksum);

@@ -1,5 +1,5 @@
 /**
- * The answers of each row of a class, found by the names in the lists of an exam and a hunt.
+ * The answers of each student of a class, found by the names in the lists of an exam and a hunt.
  *
  * A student's own line wins over that of her group. Among lines of equal rank, the best counts.
  * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
@@ -32,12 +32,14 @@ export class ExtraResults {
   /** Words that name both a student and a submission of others, so their column has decided. */
   readonly twofold: {[kind in ExtraKind]?: readonly TwofoldName[]} = {};
   private readonly answers = new Map<Named | Student, AnswersByKind>();
+  private readonly teamByPerson: ReadonlyMap<Person, Team>;
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(
     policy: Pick<Policy, ExtraKind>, all: readonly Team[],
     people?: Pick<People, 'owners' | 'teams'>,
   ) {
+    this.teamByPerson = new Map(all.flatMap(team => team.people?.map(who => [who, team]) ?? []));
     for (const {kind} of EXTRAS) {
       const list = policy[kind];
       if (list?.lines === undefined || list.lines.length === 0) continue;
@@ -61,35 +63,39 @@ export class ExtraResults {
     }
   }
 
-  /** @param member adds the lines of this member of the row. */
-  of(row: Named | Student, member?: Student): AnswersByKind {
-    return {...this.answers.get(row), ...member === undefined ? {} : this.answers.get(member)};
+  ofStudent(person: Person): AnswersByKind {
+    return this.of(this.teamByPerson.get(person)!, person.student);
+  }
+
+  /** @param member adds the lines of this member of the team. */
+  of(team: Named | Student, member?: Student): AnswersByKind {
+    return {...this.answers.get(team), ...member === undefined ? {} : this.answers.get(member)};
   }
 
   /** One grade for a whole group has only what each member has, so the lowest result counts. */
-  sharedBy(row: Named): AnswersByKind {
-    if (row.students.length === 0) return this.of(row);
+  sharedBy(team: Named): AnswersByKind {
+    if (team.students.length === 0) return this.of(team);
     const shared: {[kind in ExtraKind]?: ExtraAnswers} = {};
     for (const {kind} of EXTRAS) {
-      const results = row.students.map(member => this.of(row, member)[kind]);
+      const results = team.students.map(member => this.of(team, member)[kind]);
       if (results.includes(undefined)) continue;
       shared[kind] = results.sort((a, b) => score(a) - score(b))[0]!;
     }
     return shared;
   }
 
-  hasOwnLine(member: Student): boolean {
-    return this.answers.has(member);
+  hasOwnLine({student}: Person): boolean {
+    return student !== undefined && this.answers.has(student);
   }
 
-  /** The best of several lines for one row counts. */
+  /** The best of several lines for one owner counts. */
   private give(
-    kind: ExtraKind, {right, questions}: ExtraLine, rows: readonly (Named | Student)[],
+    kind: ExtraKind, {right, questions}: ExtraLine, owners: readonly Owner[],
   ): void {
-    for (const row of rows) {
-      const former = this.of(row)[kind];
+    for (const owner of owners) {
+      const former = this.of(owner)[kind];
       if (former === undefined || former.right / former.questions < right / questions) {
-        this.answers.set(row, {...this.of(row), [kind]: {right, questions}});
+        this.answers.set(owner, {...this.of(owner), [kind]: {right, questions}});
       }
     }
   }

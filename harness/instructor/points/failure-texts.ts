@@ -2,7 +2,7 @@
  * Reads the long texts of a class's failures, from its journals or from the files beside them.
  *
  * Promises: a file that is missing or damaged costs only its texts, and `isLost` says so.
- * Read next: journal/failure-files.ts; row-grade.ts.
+ * Read next: journal/failure-files.ts; student-grade.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

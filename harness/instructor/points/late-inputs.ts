@@ -22,12 +22,14 @@ export interface LateInput {
   readonly lab: number;
 }
 
-export function findLateInputs({grades, rowOf, run: {policy}}: ClassGrades): readonly LateInput[] {
+export function findLateInputs(
+  {grades, standingOf, run: {policy}}: ClassGrades,
+): readonly LateInput[] {
   if (lateRuleInWords(policy.late).length === 0) return [];
   return grades.flatMap(grade => grade.labs
     .filter(lab => {
       if (grade.awaitingTime?.includes(lab.lab)) return false;
-      const changedAt = findLaterChange(lab, rowOf(grade)?.handIns ?? [], policy);
+      const changedAt = findLaterChange(lab, standingOf(grade).handIns, policy);
       return changedAt !== undefined && isLaterThanCharged(changedAt, lab.lab, grade, policy);
     })
     .map(({lab}) => ({submission: grade.submission, lab})));

@@ -38,21 +38,21 @@ export class LineOwners {
   private readonly teams: Resolver<Owner>;
   private readonly submissions: Resolver<unknown>;
 
-  /** @param teams may be empty. The names of the rows are then those of submissions. */
-  constructor(private readonly rows: readonly Team[], teams: readonly TeamName<Person>[]) {
-    this.students = resolverOf(rows);
-    const rowByPerson = new Map(rows.flatMap(row => (row.people ?? []).map(who => [who, row])));
+  /** @param teams may be empty. The names in `all` are then those of submissions. */
+  constructor(private readonly all: readonly Team[], teams: readonly TeamName<Person>[]) {
+    this.students = resolverOf(all);
+    const teamByPerson = new Map(all.flatMap(team => (team.people ?? []).map(who => [who, team])));
     // A declared team may have only some of the students who have handed in together so far.
     const ownersOf = (members: readonly Person[]): readonly Owner[] => members.flatMap(person => {
-      const row = rowByPerson.get(person);
-      if (row === undefined) return [];
-      return row.people!.every(who => members.includes(who)) ? row : person.student ?? [];
+      const team = teamByPerson.get(person);
+      if (team === undefined) return [];
+      return team.people!.every(who => members.includes(who)) ? team : person.student ?? [];
     });
-    const ofRows = rows.flatMap(row => row.names.map(name => ({name, members: [row]})));
+    const ofAll = all.flatMap(team => team.names.map(name => ({name, members: [team]})));
     const ofTeams = teams.map(({name, members}) => ({name, members: ownersOf(members)}));
-    this.teams = new Resolver<Owner>([], [...ofRows, ...ofTeams]);
-    // In a course, each member's id is also one of the row's names.
-    this.submissions = new Resolver<unknown>([], teams.length === 0 ? ofRows : teams);
+    this.teams = new Resolver<Owner>([], [...ofAll, ...ofTeams]);
+    // In a course, each member's id is also one of her team's names.
+    this.submissions = new Resolver<unknown>([], teams.length === 0 ? ofAll : teams);
   }
 
   find(line: ExtraLine): OwnedLine {
@@ -111,23 +111,23 @@ export class LineOwners {
     const [, word] = / \/ (.+)$/.exec(name) ?? [];
     if (word === undefined) return undefined;
     const team = this.findTeam(word);
-    return this.findStudent(word, team.length > 0 ? team : this.findRowOf(word));
+    return this.findStudent(word, team.length > 0 ? team : this.findTeamOf(word));
   }
 
   /** Moodle gives a student's folder a new number for each assignment. */
   private findTeam(word: string): readonly Owner[] {
     const {people} = this.teams.resolve({word, column: 'submission'});
     const called = platformNameIn(word)?.name;
-    return people.length > 0 || called === undefined ? people : this.findRowOf(called);
+    return people.length > 0 || called === undefined ? people : this.findTeamOf(called);
   }
 
   /** Partners may have the same name. */
-  private findRowOf(word: string): readonly Owner[] {
+  private findTeamOf(word: string): readonly Owner[] {
     const student = this.findStudent(word);
-    if (student !== undefined) return this.rows.filter(row => row.students.includes(student));
+    if (student !== undefined) return this.all.filter(team => team.students.includes(student));
     const {kind, people} = this.students.resolve({word, column: 'student'});
     if (kind !== 'several' || !isFullName(word)) return [];
-    return this.rows.filter(row => people.every(namesake => row.students.includes(namesake)));
+    return this.all.filter(team => people.every(namesake => team.students.includes(namesake)));
   }
 }
 

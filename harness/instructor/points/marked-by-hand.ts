@@ -6,29 +6,26 @@
  * Read next: reports/html/flags.ts, where such a mark settles code that the tests could not judge.
  */
 import {isFromAdjust, namedStudents} from '../journal/acts';
-import type {Row} from '../people/people';
 import type {HandIn} from '../journal/hand-ins';
 import type {Person} from '../people/register';
+import type {Standing} from '../people/standings';
 import type {ClassGrades} from './class-grades';
 import {withoutConfirmations} from './confirmations';
 import type {Version} from './entries';
 import type {Grade} from './grade';
 import {isColumnOfNoLab} from './policy';
 
-/** In a group, each member needs a mark. */
 export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly number[] {
-  const row = grades.rowOf(grade);
-  if (row === undefined || row.people.length === 0) return [];
+  const standing = grades.standingOf(grade);
   const labs = new Set([...grade.labs, ...grade.refusals ?? []].map(({lab}) => lab));
-  const marksByMember = row.people.map(person => listStandingMarks(grades, person));
+  const marks = listStandingMarks(grades, standing.person);
   return [...labs].filter(lab => {
     const checksum = grade.labs.find(graded => graded.lab === lab)?.checksum ?? '';
     // A refused submission has no checksum, so only the time tells which one was marked.
-    const since = checksum === '' ? findRefusalTime(row, lab, grades) : '';
+    const since = checksum === '' ? findRefusalTime(standing, lab, grades) : '';
     const isOnIt = ({basis, act}: Version): boolean =>
       basis?.lab === lab && basis.checksum === checksum && act.at >= since;
-    return marksByMember.every(marks =>
-      marks.filter(isOnIt).some(mark => !isForClass(grades, mark, row)));
+    return marks.filter(isOnIt).some(mark => !isForClass(grades, mark, standing));
   });
 }
 
@@ -50,21 +47,21 @@ function isMark({act, kind, text, points, isRemoved}: Version): boolean {
 }
 
 /** One `course adjust` may name all members of a group. A list names other students too. */
-function isForClass({people}: ClassGrades, {act}: Version, {handIns}: Row): boolean {
+function isForClass({people}: ClassGrades, {act}: Version, {handIns}: Standing): boolean {
   if (!isFromAdjust(act)) return false;
   const members = new Set(handIns.flatMap(handIn => people.ownersOf(handIn)));
   return namedStudents(act).some(who => !people.find(who).some(person => members.has(person)));
 }
 
 /** Grading one download again brings no new submission, and neither does the reveal of names. */
-export function findRefusalTime(row: Row, lab: number, {people}: ClassGrades): string {
+export function findRefusalTime(standing: Standing, lab: number, {people}: ClassGrades): string {
   const isOfLab = ({assignment}: HandIn): boolean => assignment.includes(lab);
-  const ofLab = row.handIns.filter(isOfLab);
+  const ofLab = standing.handIns.filter(isOfLab);
   const newest = ofLab.at(-1);
   if (newest === undefined) return '';
   const time = newest.stated.submittedAt;
   const hidden = people.listRevealed()
-    .filter(({handIn, authors}) => isOfLab(handIn) && authors.some(one => row.people.includes(one)))
+    .filter(({handIn, authors}) => isOfLab(handIn) && authors.includes(standing.person))
     .map(({handIn}) => handIn)
     .filter(({stated: {submittedAt = time}}) => submittedAt === (time ?? submittedAt));
   const same = [...hidden, ...ofLab.filter(({stated}) => stated.submittedAt === time)];

@@ -3,7 +3,7 @@
  *
  * Promises: pure, because the time is that of the journal's newest run. A submission that a stopped
  * run has not reached was handed in.
- * Read next: row-grade.ts; witnesses.ts, which decides whether an overdue lab is a 0;
+ * Read next: student-grade.ts; witnesses.ts, which decides whether an overdue lab is a 0;
  * course-folder/course-journal.ts, which records that a date has passed.
  */
 import type {Policy} from './policy';

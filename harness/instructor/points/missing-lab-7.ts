@@ -18,7 +18,7 @@ export interface MissingLab7 {
   readonly fact: string;
 }
 
-export function findMissingLab7({grades, rowOf, run: {policy}}: ClassGrades): MissingLab7[] {
+export function findMissingLab7({grades, standingOf, run: {policy}}: ClassGrades): MissingLab7[] {
   const isCounted = policy.labs[7]?.points !== 0 && !leftOutLabs(policy).includes(7);
   if (!isCounted || !gradesSnapshots(policy)) return [];
   return grades.flatMap(grade => grade.labs
@@ -26,7 +26,7 @@ export function findMissingLab7({grades, rowOf, run: {policy}}: ClassGrades): Mi
     .flatMap(({lab, checksum}) => {
       const isGraded = (found: LabFound): boolean =>
         found.lab === lab && found.checksum === checksum;
-      const handIn = rowOf(grade)?.handIns.findLast(({labs}) => labs.some(isGraded));
+      const handIn = standingOf(grade).handIns.findLast(({labs}) => labs.some(isGraded));
       if (handIn?.grading === undefined) return [];
       const fact = describeLack(handIn.grading.files, handIn.labs.find(isGraded)!);
       return fact === undefined ? [] : {submission: grade.submission, lab, checksum, fact};

@@ -59,17 +59,17 @@ export function movedPointsIn(
       return old !== undefined && isSame ? [{grade, old, lab}] : [];
     });
   });
-  const isNews = comparable.some(({grade, lab}) => now.rowOf(grade)!.handIns.some(
+  const isNews = comparable.some(({grade, lab}) => now.standingOf(grade).handIns.some(
     ({grading, labs}) => labs.some(one => one.lab === lab.lab) && grading!.at >= since));
   if (!isNews) return undefined;
   return comparable.filter(({old, lab}) => old.points !== lab.points).map(({grade, old, lab}) => ({
     submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
-    because: explainMove(old, lab, now.rowOf(grade)!.handIns),
+    because: explainMove(old, lab, now.standingOf(grade).handIns),
   }));
 }
 
-function gradedFiles({rowOf}: ClassGrades, grade: Grade, lab: number): string {
-  const graded = rowOf(grade)!.handIns.filter(({labs}) => labs.some(one => one.lab === lab));
+function gradedFiles({standingOf}: ClassGrades, grade: Grade, lab: number): string {
+  const graded = standingOf(grade).handIns.filter(({labs}) => labs.some(one => one.lab === lab));
   // A run with a roster and one without it may have graded the same files.
   return [...new Set(graded.map(handIn => ownFilesKey(handIn, lab)))].sort().join();
 }

@@ -3,13 +3,14 @@
  *
  * Promises: an extension holds for the team of that lab. A student's newest extension of a lab
  * replaces the earlier one. Her date in Moodle's worksheet counts beside it.
- * Read next: staff-entries.ts, for points by hand; row-grade.ts, which asks.
+ * Read next: staff-entries.ts, for points by hand; student-grade.ts, which asks.
  */
 import type {StudentPolicy} from './policy';
 import type {ActLine, ExtendEntry} from '../journal/acts';
 import type {Version} from '../journal/versions';
-import type {People, Row} from '../people/people';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
+import type {Standing} from '../people/standings';
 import type {WorksheetEntry} from '../journal/worksheets';
 import type {MoodleExtension} from './due-dates';
 import {findMoodleEntries} from './moodle-dates';
@@ -31,10 +32,10 @@ export class PersonalActs {
   }
 
   /** The extensions of one lab, in the form of a policy's entries. */
-  extensionsFor(team: readonly Person[], lab: number, row: Row): readonly StudentPolicy[] {
+  extensionsFor(team: readonly Person[], lab: number, student: Person): readonly StudentPolicy[] {
     const given = [
       ...team.flatMap(person => this.extensions.get(person) ?? []),
-      ...row.people.flatMap(person => this.kept.get(person) ?? []),
+      ...this.kept.get(student) ?? [],
     ].filter(entry => entry.lab === lab).map(({extension}) => extension);
     const fromMoodle = team.flatMap(person => this.findMoodleExtension(person, lab) ?? []);
     return [...given, ...fromMoodle].map(extension => ({labs: {[lab]: extension}}));
@@ -53,19 +54,19 @@ export class PersonalActs {
     return (this.kept.get(person) ?? []).map(({extension}) => extension);
   }
 
-  /** The excused days that the partners in this version have beyond the row's own. */
-  partnerDaysFor(row: Row, {found, grading}: Version): number {
+  /** The excused days that the partners in this version have beyond the student's own. */
+  partnerDaysFor(standing: Standing, {found, grading}: Version): number {
     const {people, reach} = this;
-    const team = row.team ?? row;
-    const groups = row.handIns
+    const {constantTeam, handIns} = standing;
+    const groups = handIns
       .filter(({digest, asked}) => digest === grading.digest && asked.includes(found.lab))
       .map(handIn => people.ownersOf(handIn))
-      .filter(group => group.some(person => !team.people.includes(person)));
+      .filter(group => group.some(person => !constantTeam.includes(person)));
     return Math.max(0, ...groups.map(group => {
-      const names = row.handIns
+      const names = handIns
         .filter(handIn => group.every(person => people.ownersOf(handIn).includes(person)))
         .map(({submission}) => submission).reverse();
-      return reach.excusedDaysOf(group, names) - reach.excusedDaysOf(team.people, team.names);
+      return reach.excusedDaysOf(group, names) - reach.excusedDaysOf(constantTeam, standing.names);
     }));
   }
 

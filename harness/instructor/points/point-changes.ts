@@ -2,7 +2,7 @@
  * Compares two states of a class: whose points differ, and why.
  *
  * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
- * row is no change. Every cell that a gradebook could get is compared. A missed lab's 0 is no
+ * grade is no change. Every cell that a gradebook could get is compared. A missed lab's 0 is no
  * change if it comes from the lab's first grading.
  * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
@@ -55,9 +55,9 @@ const PAIRING_WORDS =
 
 export function pointsByStudent(classGrades: ClassGrades | undefined): readonly StudentPoints[] {
   return classGrades?.grades.flatMap(grade => {
-    const {people = [], handIns = [], names = []} = classGrades.rowOf(grade) ?? {};
+    const {handIns, names} = classGrades.standingOf(grade);
     const submissions = [...new Set([...names, ...handIns.map(({submission}) => submission)])];
-    return people.map(person => ({
+    return classGrades.peopleOf(grade).map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
       cells: cellsIn(grade), total: finalPoints(grade), isHeld: grade.held !== undefined,
       grade, source: classGrades, ids: person.ids,
@@ -108,7 +108,7 @@ export function pairStudents(
   }
   for (const [kind, field] of PAIRING_WORDS) pairBy(kind, ({who}) => [who.student?.[field] ?? '']);
   pairBy('submission', ({submissions}) => submissions);
-  // A row that had only a name has not left the class if its submissions have found their student.
+  // A sender who had only a name has not left the class if her uploads have found their student.
   const current = new Set(after.flatMap(({submissions}) => submissions));
   for (const old of unpaired) {
     const isListed = (old.who.student?.id ?? old.who.student?.email) !== undefined;

@@ -18,11 +18,12 @@ import {groupedBy} from '../../system/grouped-by';
 import type {HandIns} from '../journal/hand-ins';
 import {runsWithMembers} from '../journal/telling-runs';
 import {areSamePeople} from '../people/declared-teams';
-import type {People, Row} from '../people/people';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {classResolver} from '../people/resolver';
 import type {Resolver, TeamName} from '../people/resolver';
 import {findRosterExcuses} from '../people/roster-excuses';
+import type {Standing} from '../people/standings';
 import {groupKey} from '../reports/formats/group-names';
 import {hasEffect, resolveEntries} from './named-entries';
 import type {NamedEntry} from './named-entries';
@@ -42,40 +43,40 @@ export interface Grant extends Members {
 }
 
 /**
- * Returns the row's team in one lab: the students who have handed it in together. Until they have,
- * that is the declared team. Without a declaration, it is the partners in every submission so far.
+ * Returns a student's team in one lab: the students who have handed it in together. Until they
+ * have, that is the declared team. Without a declaration, it is her constant team.
  */
-export function teamIn(row: Row, lab: number, people: People): readonly Person[] {
-  const ofLab = row.handIns.filter(({asked}) => asked.includes(lab));
-  if (ofLab.length === 0 && !people.teams.isDeclared(lab)) return (row.team ?? row).people;
+export function teamIn(
+  {person, handIns, constantTeam}: Standing, lab: number, people: People,
+): readonly Person[] {
+  const ofLab = handIns.filter(({asked}) => asked.includes(lab));
+  if (ofLab.length === 0 && !people.teams.isDeclared(lab)) return constantTeam;
   const members = ofLab.length === 0
-    ? row.people.flatMap(person => people.teams.teamOf(person, lab)?.members ?? [])
+    ? people.teams.teamOf(person, lab)?.members ?? []
     : ofLab.flatMap(handIn => people.ownersOf(handIn));
-  return [...new Set([...row.people, ...members])];
+  return [...new Set([person, ...members])];
 }
 
-/** The settings of a policy and of the rosters, as they count for the students of a row. */
+/** The settings of a policy and of the rosters, as they count for each student. */
 export class Reach {
   private readonly entries: readonly NamedEntry<Person>[];
   private readonly grants: readonly Grant[];
   private readonly resolver: Resolver<Person>;
   private readonly rosterExcuses: ReadonlyMap<Person, readonly number[]>;
-  private readonly rowByPerson: ReadonlyMap<Person, Row>;
   private readonly membersByNameAndLab = new Map<string, Members>();
 
-  constructor(policy: Policy, people: People, journal: HandIns) {
+  constructor(policy: Policy, private readonly people: People, journal: HandIns) {
     const hasEntries = Object.keys(policy.students).length > 0;
     this.resolver = classResolver(people, hasEntries ? listAbsentTeams(people, journal) : []);
     this.entries = resolveEntries(policy, this.resolver).filter(hasEffect);
-    this.rowByPerson = new Map(people.rows.flatMap(row => row.people.map(one => [one, row])));
     this.rosterExcuses = findRosterExcuses(people, journal);
     this.grants = this.entries.flatMap(entry => this.grantsOf(entry));
   }
 
   /** Lists overrides, holds, excuses and excused days. */
-  settingsFor({people: [person]}: Row): readonly StudentPolicy[] {
-    const granted = this.grantsFor(person!).map(({setting}) => setting);
-    return [...granted, {excused: this.rosterExcuses.get(person!) ?? []}];
+  settingsFor(person: Person): readonly StudentPolicy[] {
+    const granted = this.grantsFor(person).map(({setting}) => setting);
+    return [...granted, {excused: this.rosterExcuses.get(person) ?? []}];
   }
 
   extensionsFor(team: readonly Person[], lab: number): readonly StudentPolicy[] {
@@ -146,7 +147,7 @@ export class Reach {
     {kind, settings}: NamedEntry<Person>, {excusedDays}: Grant['setting'], {named}: Members,
   ): readonly Person[] {
     if (excusedDays === undefined && (kind === 'team' || settings.alone === true)) return named;
-    const widened = named.flatMap(person => this.rowByPerson.get(person)?.people ?? person);
+    const widened = named.flatMap(person => this.people.standingOf(person)?.constantTeam ?? person);
     return [...new Set(widened)];
   }
 
@@ -163,7 +164,7 @@ export class Reach {
     if (kind === 'student' || isOfLab === true) return {named: people, isOfChangedTeam: false};
     const key = groupKey(name);
     const holders = people.filter(person =>
-      this.rowByPerson.get(person)?.names.some(own => groupKey(own) === key));
+      this.people.standingOf(person)?.names.some(own => groupKey(own) === key));
     const named = holders.length > 0 ? holders : people;
     return {named, isOfChangedTeam: hasChangedMembers === true || named.length < people.length};
   }

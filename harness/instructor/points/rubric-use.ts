@@ -20,7 +20,7 @@ export interface UsedItem {
 export function listUsedItems(classGrades: ClassGrades): readonly UsedItem[] {
   const {entries, people, grades} = classGrades;
   const waiting = new Set(grades.filter(isWaitingSender)
-    .flatMap(grade => classGrades.rowOf(grade)?.people ?? []));
+    .flatMap(grade => classGrades.peopleOf(grade)));
   const labs = [...new Set(entries.standing(RUBRIC).map(({lab}) => lab))].sort((a, b) => a - b);
   return labs.flatMap(lab => entries.rubric(lab)).map(item => {
     const {lab, text, points = 0} = item;

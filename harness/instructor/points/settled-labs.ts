@@ -3,7 +3,7 @@
  *
  * Promises: the points equal those of `labGrade`. Students share one object for each test that did
  * not fail, so nobody may change a result.
- * Read next: settle-lab.ts; row-grade.ts.
+ * Read next: settle-lab.ts; student-grade.ts.
  */
 import type {LabFound} from '../grader/found';
 import {CommonValues} from '../journal/common-values';

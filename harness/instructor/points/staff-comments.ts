@@ -10,8 +10,8 @@ import {definedFields} from '../../host/json';
 import type {GradedTexts} from '../../submission/checksum';
 import type {Content, Place} from '../journal/edits';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
-import type {Row} from '../people/people';
 import type {Person} from '../people/register';
+import type {Standing} from '../people/standings';
 import {findAnswered, findMistakes} from '../reports/mistakes';
 import type {Entry} from './entries';
 import type {Grade, LabGrade, StaffComment} from './grade';
@@ -57,12 +57,11 @@ export class StaffComments {
         .map(({lab, text}) => ({lab, text, mistake})));
   }
 
-  /** The members of a shared row have equal comments, so the first one stands for all. */
-  forRow(
-    {people: [person], handIns}: Row, {labs, adjustments = []}: Pick<Grade, 'labs' | 'adjustments'>,
+  forStudent(
+    {person, handIns}: Standing, {labs, adjustments = []}: Pick<Grade, 'labs' | 'adjustments'>,
   ): readonly StaffComment[] {
     // Points do not count in an excused lab, so they are not shown there.
-    const own = (person === undefined ? [] : this.ownTexts(person)).map(text =>
+    const own = this.ownTexts(person).map(text =>
       (adjustments.some(({lab}) => lab === text.lab) ? text : {...text, points: undefined}));
     const comments = [
       ...own.map(text => this.placeComment(text, {handIns, labs})),
@@ -72,10 +71,6 @@ export class StaffComments {
     const distinct = new Map(comments.map(comment =>
       [comment.points === undefined ? JSON.stringify(comment) : comment, comment]));
     return [...distinct.values()].sort((a, b) => a.lab - b.lab);
-  }
-
-  areEqualFor(people: readonly Person[]): boolean {
-    return new Set(people.map(person => JSON.stringify(this.ownTexts(person)))).size <= 1;
   }
 
   private ownTexts(person: Person): readonly OwnText[] {

@@ -11,7 +11,7 @@ import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, Adjustment, CellName} from '../journal/acts';
 import type {Change, Owner} from '../journal/edits';
-import type {People, Row} from '../people/people';
+import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {addUp, buildEntries, compareActs, findSlot, listIds, listLineage, RUBRIC} from './entries';
 import type {Address, Entry, Subject, Version} from './entries';
@@ -125,16 +125,14 @@ export class StaffEntries {
   }
 
   /** Lists all points by hand. The rubric's come last, and otherwise the oldest comes first. */
-  adjustmentsFor({people}: Pick<Row, 'people'>): readonly Adjustment[] {
-    return people.flatMap(person => {
-      const marks = this.standing(person)
-        .filter(entry => findSlot(entry) !== undefined)
-        .flatMap(({parts}) => parts.filter(({isRemoved}) => !isRemoved))
-        .sort((a, b) => compareActs(a.act, b.act));
-      return [...marks, ...this.countingUses(person)]
-        .map(({lab, column, item, points = 0, text: reason}) => (column === undefined
-          ? {lab, points, reason, ...definedFields({item})} : {column, points, reason}));
-    });
+  adjustmentsFor(person: Person): readonly Adjustment[] {
+    const marks = this.standing(person)
+      .filter(entry => findSlot(entry) !== undefined)
+      .flatMap(({parts}) => parts.filter(({isRemoved}) => !isRemoved))
+      .sort((a, b) => compareActs(a.act, b.act));
+    return [...marks, ...this.countingUses(person)]
+      .map(({lab, column, item, points = 0, text: reason}) => (column === undefined
+        ? {lab, points, reason, ...definedFields({item})} : {column, points, reason}));
   }
 
   /** The values that older kits gave a cell, the oldest first. Their sheets hold only a hash. */

@@ -41,14 +41,14 @@ type Part = Pick<LabPart, 'goesOnIn' | 'testsFurther'> & {readonly letter?: stri
 
 const WHOLE_LAB: Part = {};
 
-export function findSuppliedWork({grades, rowOf, run}: ClassGrades): readonly SuppliedWork[] {
+export function findSuppliedWork({grades, standingOf, run}: ClassGrades): readonly SuppliedWork[] {
   if (run.policy.standIns === false) return [];
   return grades.flatMap(grade => grade.labs.flatMap(graded => {
     const {lab, checksum, brokenEarlier} = graded;
     const parts = allLabs().find(({number}) => number === lab)?.parts ?? [WHOLE_LAB];
     if (brokenEarlier === undefined || checksum === undefined) return [];
     if (isChecked(grade, graded)) return [];
-    const {handIns = []} = rowOf(grade) ?? {};
+    const {handIns} = standingOf(grade);
     // Listing the versions is slow, and a marking page asks this for the whole class.
     const hasAnyDoubt = handIns.flatMap(({labs}) => labs)
       .filter(result => result.lab === lab)

@@ -26,7 +26,7 @@ export function findUnknownTimes(classGrades: ClassGrades): readonly UnknownTime
 
 /** Only the hand-in that counts and the newest one can still move the points. */
 function labsWithUnknownTime(grade: Grade, classGrades: ClassGrades): readonly number[] {
-  const handIns = classGrades.rowOf(grade)?.handIns ?? [];
+  const handIns = classGrades.standingOf(grade).handIns;
   if (!handIns.some(({stated}) => stated.isMarkedLate)) return [];
   const versions = versionsOf(handIns).flat();
   const {policy} = classGrades.run;

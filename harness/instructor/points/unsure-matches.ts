@@ -68,10 +68,9 @@ export function listOwnerItems(
 
 /** Versions 0.10.0 and 0.11.0 made the code of these matches from this doubt. */
 export function describeFormerDoubt({how, parts, doubt}: UnsureMatches, people: People): Doubt {
-  const rowByPerson = new Map(people.rows.flatMap(row => row.people.map(one => [one, row])));
   const team = parts.flatMap(({owners: [first]}) => {
-    const row = first && rowByPerson.get(first);
-    return row === undefined ? [] : teamIn(row, doubt.lab!, people);
+    const standing = first && people.standingOf(first);
+    return standing === undefined ? [] : teamIn(standing, doubt.lab!, people);
   });
   const facts = parts.map(({handIn: {submission, assignment}, owners}) => {
     const labels = owners.map(owner => studentLabel(owner, [])).join(', ');

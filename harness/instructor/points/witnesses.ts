@@ -4,7 +4,7 @@
  * A witness is a download of the class that lacked her, a row of Moodle's worksheet that says
  * "No submission", or a confirmation. It gives a 0 only if it came after her own deadline.
  * Promises: pure. Only an undo takes a witness back, but a roster's time outweighs every download.
- * Read next: row-grade.ts, which asks; commands/download-witness.ts; commands/missing-work.ts.
+ * Read next: student-grade.ts, which asks; commands/download-witness.ts; commands/missing-work.ts.
  */
 import type {ActLine} from '../journal/acts';
 import {listWorksheetActs, saysNoSubmission, worksheetIn} from '../journal/worksheets';

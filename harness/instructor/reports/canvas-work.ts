@@ -3,7 +3,6 @@
  *
  * Read next: formats/canvas-doubts.ts, which warns of it.
  */
-import {computedOnce} from '../../system/computed-once';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {findOpen} from '../points/confirmations';
@@ -22,9 +21,7 @@ export interface CanvasWork {
 }
 
 export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
-  const {grades, people, rowOf} = classGrades;
-  const gradeByPerson = computedOnce(() => new Map(grades.flatMap(grade =>
-    (rowOf(grade)?.people ?? []).map(person => [person, grade] as const))));
+  const {people, gradeOf, standingOf} = classGrades;
   const listTeams = (lab?: number): readonly (readonly Person[])[] => [
     ...people.teams.all.filter(team => includesLab([team.lab], lab)).map(({members}) => members),
     ...people.parts.filter(({handIn}) => includesLab(handIn.assignment, lab))
@@ -32,13 +29,13 @@ export function findCanvasWork(classGrades: ClassGrades): CanvasWork {
   ];
   return {
     listPartners: lab => listTeams(lab).filter(team => team.length > 1)
-      .map(team => [...new Set(team.flatMap(person => gradeByPerson().get(person) ?? []))]),
+      .map(team => [...new Set(team.flatMap(person => gradeOf(person) ?? []))]),
     isGradedIndividually: lab => people.parts.some(({handIn: {assignment, stated}}) =>
       includesLab(assignment, lab) && stated.platformName?.isCopiedPerMember === true),
-    isMarkedLate: (grade, lab) => (rowOf(grade)?.handIns ?? []).some(({assignment, stated}) =>
+    isMarkedLate: (grade, lab) => standingOf(grade).handIns.some(({assignment, stated}) =>
       includesLab(assignment, lab) && stated.isMarkedLate === true),
     findOpen: (doubt, about) => findOpen(
-      {...doubt, concerns: (about && rowOf(about)?.people) ?? []}, classGrades, about && [about]),
+      {...doubt, concerns: about ? [standingOf(about).person] : []}, classGrades, about && [about]),
   };
 }
 

@@ -62,9 +62,7 @@ function chooseUploadLabs(grades: ClassGrades): readonly number[] {
 export function findUploads(
   classGrades: ClassGrades, askedLabs: readonly number[] = chooseUploadLabs(classGrades),
 ): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'partnerMatters'>> {
-  const {grades, rowOf} = classGrades;
-  const gradeByPerson = new Map(grades.flatMap(grade =>
-    (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
+  const {gradeOf, findGroupResult} = classGrades;
   const uploads = new Map<string, readonly string[]>();
   const groupUploads: GroupUpload[] = [];
   const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
@@ -72,8 +70,8 @@ export function findUploads(
   const doubted: PlatformUpload[] = [];
   for (const upload of addPartnerFolders(classGrades, newest, Math.max(...uploadLabs))) {
     const {name, files, owners, unsure = []} = upload;
-    const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
-    const hasOutsider = owners.some(person => !gradeByPerson.has(person));
+    const members = [...new Set(owners.flatMap(person => gradeOf(person) ?? []))];
+    const hasOutsider = owners.some(person => gradeOf(person) === undefined);
     const [first] = members;
     if (first === undefined) continue;
     const isHeld = members.some(({held}) => held !== undefined);
@@ -82,7 +80,8 @@ export function findUploads(
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
       const commonLabs = uploadLabs
         .filter(lab => members.every(member => isJointWork(classGrades, upload, {member, lab})));
-      groupUploads.push({name, files, members, labs: uploadLabs, commonLabs, hasOutsider});
+      const result = hasOutsider ? undefined : findGroupResult(members);
+      groupUploads.push({name, files, members, labs: uploadLabs, commonLabs, hasOutsider, result});
     } else {
       // A later hand-in by mail may have given the grade another name.
       uploads.set(first.submission, files);
@@ -97,7 +96,6 @@ function addPartnerFolders(
   grades: ClassGrades, uploads: readonly PlatformUpload[], lab: number,
 ): readonly PlatformUpload[] {
   const {acts, people} = grades;
-  const inClass = new Set(grades.grades.flatMap(grade => grades.rowOf(grade)?.people ?? []));
   const entries = findMoodleEntries(acts, people, lab);
   const worksheets = listParticipants(grades, lab);
   const answered = new Set(uploads.map(({name}) => platformNameIn(name)?.number));
@@ -115,7 +113,7 @@ function addPartnerFolders(
       owners.every(person => uploadsByOwner.get(person)!.length >= owners.length);
     const files = [...upload.files];
     const unsure: Person[] = [];
-    for (const person of owners.filter(owner => inClass.has(owner))) {
+    for (const person of owners.filter(owner => grades.gradeOf(owner) !== undefined)) {
       const participant = fitting.findLast(numbers => numbers.has(person))?.get(person);
       if (participant === undefined) {
         if (!haveAllUploaded && !isInSubmission(entries.get(person))) unsure.push(person);
@@ -228,10 +226,10 @@ function joinCopies(
 
 /** True if all of the upload's owners have handed in the work that counts for this member. */
 function isJointWork(
-  {people, rowOf}: ClassGrades, {owners, copiedDigest}: PlatformUpload,
+  {people, standingOf}: ClassGrades, {owners, copiedDigest}: PlatformUpload,
   {member, lab}: {readonly member: Grade; readonly lab: number},
 ): boolean {
-  const {handIns} = rowOf(member)!;
+  const {handIns} = standingOf(member);
   const checksum = member.labs.find(own => own.lab === lab)?.checksum;
   const deciding = checksum === undefined
     ? handIns.filter(({assignment}) => assignment.includes(lab)).slice(-1)

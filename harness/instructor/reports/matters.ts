@@ -11,7 +11,6 @@ import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
-import type {Grade} from '../points/grade';
 import {teamIn} from '../points/reach';
 import type {Matter, ReportContext} from './formats/report-maker';
 
@@ -66,8 +65,7 @@ export function unlessConfirmed(
   const lab = item.labs?.[0];
   const team = doubt.people ?? findTeam(item, grades);
   // Former codes had no people, so they count only in the team's own texts.
-  const own = grades.grades.filter(grade => grades.rowOf(grade)?.people.some(person =>
-    team.includes(person)));
+  const own = [...new Set(team.flatMap(person => grades.gradeOf(person) ?? []))];
   const open = findOpen({...doubt, people: team, lab}, grades, own);
   if (open === undefined) return [];
   // Results without a course show no code, because no command takes it.
@@ -82,22 +80,15 @@ export function confirmationsOf(grades: ClassGrades): Pick<ReportContext, 'unles
 /** Returns the students of an item's submission, and their partners in its first lab. */
 export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): readonly Person[] {
   const grade = grades.grades.find(one => one.submission === submission);
-  const row = grade && grades.rowOf(grade);
-  if (row === undefined) return [];
-  return labs?.[0] === undefined ? row.people : teamIn(row, labs[0], grades.people);
-}
-
-export function mapGradesByPerson({grades, rowOf}: ClassGrades): ReadonlyMap<Person, Grade> {
-  return new Map(grades.flatMap(grade =>
-    rowOf(grade)?.people.map(person => [person, grade] as const) ?? []));
+  if (grade === undefined) return [];
+  const standing = grades.standingOf(grade);
+  return labs?.[0] === undefined ? standing.constantTeam : teamIn(standing, labs[0], grades.people);
 }
 
 /** The item links to the page of the submission's first owner. */
-export function describeHandIn(
-  handIn: HandIn, {people}: ClassGrades, gradesByPerson: ReadonlyMap<Person, Grade>,
-): MatterItem {
+export function describeHandIn(handIn: HandIn, {people, gradeOf}: ClassGrades): MatterItem {
   const [owner] = people.ownersOf(handIn);
-  const submission = owner && gradesByPerson.get(owner)?.submission;
+  const submission = owner && gradeOf(owner)?.submission;
   return {shown: handIn.submission, submission, labs: handIn.assignment};
 }
 

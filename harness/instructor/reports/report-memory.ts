@@ -116,7 +116,7 @@ export class ReportMemory implements GivenMarks {
 
   private findEntry({grade, student, lab}: MarkOwner): NewEntry {
     const {people} = this.grades;
-    const members = this.grades.rowOf(grade)?.people ?? [];
+    const members = this.grades.peopleOf(grade);
     const named = members.length > 1 ? people.find({student, submission: ''}) : members;
     const person = members.find(member => named.includes(member));
     const entry = this.newEntries.get(person ?? members) ?? {

@@ -85,9 +85,9 @@ function unlessDismissed(
 }
 
 /** A submission stands if it counts, or if it is the newest, as a late one may be. */
-function findHolders({grades, rowOf}: ClassGrades): Holders {
+function findHolders({grades, standingOf}: ClassGrades): Holders {
   const entries = grades.flatMap(grade => grade.labs.flatMap(({lab, checksum}) => {
-    const handIns = rowOf(grade)?.handIns.filter(({asked}) => asked.includes(lab)) ?? [];
+    const handIns = standingOf(grade).handIns.filter(({asked}) => asked.includes(lab));
     const counted = handIns.findLast(({digest}) => checksumOf(digest) === checksum);
     const newest = handIns.findLast(({digest}) => digest !== '');
     return [counted, newest].flatMap(handIn => (handIn === undefined ? [] : {

@@ -131,7 +131,7 @@ export class MarkedLab {
   }
 
   hasHandedIn({grade}: SheetStudent): boolean {
-    const {handIns = []} = this.grades.rowOf(grade) ?? {};
+    const {handIns} = this.grades.standingOf(grade);
     return handIns.some(({assignment}) => assignment.includes(this.lab)) ||
       grade.labs.some(({lab}) => lab === this.lab);
   }

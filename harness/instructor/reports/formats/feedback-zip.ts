@@ -95,21 +95,23 @@ function commentFile({text}: Feedback): Uint8Array {
 
 export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
   const files = fileNamesOf(grades.map(({submission}) => submission));
-  const feedbackFor = ({members: [grade, otherGrade], group}: Upload): Feedback => {
-    if (group && (otherGrade || group.hasOutsider)) return groupFeedback(group, context);
-    if (studentsOf(grade!).length > 1) {
+  const feedbackFor = ({members, group}: Upload): Feedback => {
+    if (group && group.result === undefined) return groupFeedback(group, context);
+    const grade = group?.result ?? members[0]!;
+    if (members.length > 1 || studentsOf(grade).length > 1) {
       return wholeFeedback(() => {
         // A lab's account may have an attempt that only one member has made.
-        const {accounts: _personal, ...shared} = wholeOf(grade!, context);
+        const {accounts: _personal, ...shared} = wholeOf(grade, context);
         return shared;
       }, context);
     }
-    const {page, text} = wholeFeedback(() => wholeOf(grade!, context), context);
-    const written = feedbackFile(files[grades.indexOf(grade!)]!);
+    const {page, text} = wholeFeedback(() => wholeOf(grade, context), context);
+    const written = feedbackFile(files[grades.indexOf(grade)]!);
     return {text, page: () => context.readWritten?.(written) ?? page()};
   };
   const parts = chooseAnswered(grades, context).map(({upload, name, answering}) => ({
-    inputs: [...upload.members, name, JSON.stringify({...upload.group, members: undefined})],
+    inputs: [...upload.members, name, JSON.stringify(
+      {...upload.group, members: undefined, result: upload.group?.result?.submission})],
     make: () => zipEntry(name, answering(feedbackFor(upload))),
   }));
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
@@ -220,6 +222,7 @@ function tellPersonalParts(
   const withOwnFile = listMembers(uploads.filter(({group}) => group === undefined));
   const parts = uploads
     .flatMap(({group}) => group ?? [])
+    .filter(({result}) => result === undefined)
     .flatMap(listPersonalParts)
     .filter(({member}) => !withOwnFile.has(member));
   const members = parts.map(({member}) => member);

@@ -88,6 +88,8 @@ export interface GroupUpload {
   readonly commonLabs: readonly number[];
   /** True if a further member has no grade, for example after leaving the class. */
   readonly hasOutsider: boolean;
+  /** The members' grades as one, if nothing in them is one member's own. */
+  readonly result?: Grade | undefined;
 }
 
 export interface MarkOwner {

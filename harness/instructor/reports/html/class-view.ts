@@ -26,6 +26,8 @@ const SECTION_LENGTH_MAX = 80;
 
 export interface Entry {
   readonly grade: StaffGrade;
+  /** The class's own grade, from which `grade` was made. Only this one leads to the texts. */
+  readonly source: Grade;
   /** Of its page, without folder and ending; empty while it has none. */
   readonly file: string;
   /** A word such as the student's id. It is set only if somebody else has the same name. */
@@ -85,7 +87,7 @@ export function viewOf(
     const grade = rows.show(whole);
     const own = flags[position]!.filter(({kind}) => !isWeak || kind !== 'sandbox');
     return {
-      grade, file: files[position] ?? '', distinction: distinctions.get(whole),
+      grade, source: whole, file: files[position] ?? '', distinction: distinctions.get(whole),
       sections: sectionsOf(grade), flags: flagsForStaff(own, grade),
       settledFlags: listSettledFlags(grade, markedLabs[position]!),
     };

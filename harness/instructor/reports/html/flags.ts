@@ -128,9 +128,9 @@ function identifyWork(grade: Grade, {kind, text}: Flag, grades: ClassGrades): re
   // Pasted lines stay in the files of later labs, so their places are enough.
   if (kind === 'pasted') return [pastedPlaces(grade)];
   // A refused upload has no checksum, so the time of its first grading stands for it.
-  const row = grades.rowOf(grade);
+  const standing = grades.standingOf(grade);
   return refusals.filter(({reason}) => reason === text).map(({lab, submittedAt}) => [
-    row && findRefusalTime(row, lab, grades), submittedAt,
+    findRefusalTime(standing, lab, grades), submittedAt,
     labs.find(own => own.lab === lab)?.checksum,
   ]);
 }

@@ -145,7 +145,8 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
   readonly view: ClassView; readonly context: ReportContext; readonly setting: PageSetting;
 }): Generator<ReportFile> {
   const withTexts = (made: MadeMistake): MadeMistake => {
-    const {labs} = view.rows.show(wholeOf(made.grade, context));
+    const {source} = view.entries.find(({grade}) => grade === made.grade)!;
+    const {labs} = view.rows.show(wholeOf(source, context));
     const {scenarios} = labs.find(({lab}) => lab === mistake.lab)!;
     const testsByName = new Map(scenarios.map(test => [test.name, test]));
     return {...made, failures: made.failures.map(({name}) => testsByName.get(name)!)};
@@ -161,7 +162,7 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
 function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: ReportContext): string {
   const entriesByGrade = new Map(view.entries.map(entry => [entry.grade, entry]));
   const cases = mistake.cases.map(({grade, lab, isFirst, failures}) => [
-    describeLink(entriesByGrade.get(grade)), stampLab?.(grade, lab),
+    describeLink(entriesByGrade.get(grade)), stampLab?.(entriesByGrade.get(grade)!.source, lab),
     studentsOf(grade).map(({id, name, email}) => [id, name, email]),
     lab.checksum, lab.fixFirst, isFirst,
     failures.map(({points: _points, pointsMost: _pointsMost, ...failure}) => failure),
@@ -184,15 +185,16 @@ function* staffFiles(
   const ordered = [...entriesBySection.values()].flat()
     .sort((a, b) => Number(isAnonymous(a.grade)) - Number(isAnonymous(b.grade)));
   for (const [position, entry] of ordered.entries()) {
-    const {grade, file, flags} = entry;
+    const {grade, source, file, flags} = entry;
     const [previous, next] = [ordered[position - 1], ordered[position + 1]]
       .map(other => (other?.grade.isAnonymous === grade.isAnonymous ? other : undefined));
     // Questions quote the code.
     const asked = isAnonymous(grade) ? undefined : context.questions?.get(grade.submission);
-    const ofStaff = JSON.stringify([...[previous, entry, next].map(describeLink), asked, flags]);
-    const whole = (): Grade => rows.show(wholeOf(grade, context));
+    const ofStaff = JSON.stringify([...[previous, entry, next].map(describeLink), asked, flags,
+      grade.notGraded, grade.missed, grade.overdue]);
+    const whole = (): Grade => rows.show(wholeOf(source, context));
     yield [`report/submissions/${file}.html`, {
-      inputs: [grade, courseName, ofStaff],
+      inputs: [source, courseName, ofStaff],
       make: () => staffPage({...entry, grade: whole()}, {...setting, previous, next, asked}),
     }];
   }
