@@ -3,15 +3,17 @@
  *
  * Promises: `#solution/…` leads to the folder that the command chose, wherever the file lies.
  * Imports that are found neither there nor beside the file are the kit's own, packages too.
- * Read next: runner/mocha-run.ts.
+ * Read next: runner/mocha-run.ts; host/top-level-await.ts.
  */
 import fs from 'node:fs';
-import {createRequire} from 'node:module';
+import Module, {createRequire} from 'node:module';
 import path from 'node:path';
 import {inspect} from 'node:util';
 import {refuseMisspelledImport} from '../host/import-advice';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
-import {root} from '../host/register.js';
+import {compile, mapStacksBy, root} from '../host/register.js';
+import {RunningProgram, asProgram, refuseTopLevelAwait} from '../host/top-level-await';
+import type {ProgramBody} from '../host/top-level-await';
 import {watchDeclarations} from '../runner/declared-tests';
 import {loadedMocha} from '../runner/mocha-run';
 import {hasEndlessWork, limitUnitTests} from '../runner/unit-test-limits';
@@ -22,10 +24,15 @@ import {leave} from './leave';
 const FOREIGN_FRAMES = /\n +at .*(node:|[\\/](harness|node_modules)[\\/]).*?(?=( \{)?$)/gm;
 /** A stack usually keeps ten frames, and the loader of Node.js 24 fills them all. */
 const FRAMES_KEPT = 20;
+const KIT_FOLDERS = ['harness', 'node_modules'].map(name => path.join(root, name, path.sep));
 
 type Importer = object;
 interface Loader {
   _resolveFilename(request: string, importer: Importer, ...others: readonly unknown[]): string;
+}
+
+interface Compiling {
+  _compile(code: string, file: string): unknown;
 }
 
 function leadImportsTo(solution: string): void {
@@ -47,6 +54,31 @@ function leadImportsTo(solution: string): void {
       return resolve(request, kit);
     }
   };
+}
+
+/** Node.js would take such a file for an ES module, and advise `import()`. */
+function refuseAwaitWhenLoading(): void {
+  const load = require.extensions['.ts']!;
+  require.extensions['.ts'] = Object.assign((loaded: NodeJS.Module, file: string): unknown => {
+    const isOfKit = KIT_FOLDERS.some(folder => file.startsWith(folder));
+    if (!isOfKit) refuseTopLevelAwait(compile(file), file);
+    return load(loaded, file);
+  }, load);
+}
+
+async function runProgram(file: string): Promise<void> {
+  const code = asProgram(compile(file), file);
+  mapStacksBy(file, () => code);
+  const main = Object.assign(new Module(file), {
+    filename: file, paths: createRequire(file).resolve.paths('chai') ?? [],
+  }) as NodeJS.Module & Compiling;
+  require.cache[file] = main;
+  const program = new RunningProgram(file);
+  process.on('beforeExit', () => {
+    const unsettled = program.findUnsettledAwait();
+    if (unsettled !== undefined) endWithError(unsettled);
+  });
+  await program.run(main._compile(code, file) as ProgramBody);
 }
 
 async function runTests(file: string, solution: string): Promise<void> {
@@ -80,5 +112,7 @@ Error.stackTraceLimit = FRAMES_KEPT;
 process.on('uncaughtException', endWithError);
 leadImportsTo(solution);
 supplyNewerBuiltIns();
+refuseAwaitWhenLoading();
 if (isTestSource(file)) runTests(file, solution).catch(endWithError);
+else if (file.endsWith('.ts')) runProgram(file).catch(endWithError);
 else require(file);

@@ -22,6 +22,14 @@ export function isAllowedBuiltin(name: string): boolean {
   return ALLOWED_BUILTINS.has(name);
 }
 
+/** Lists the allowed modules for a refusal. 'node:assert' stands for 'assert/strict' too. */
+export function describeAllowedBuiltins(): string {
+  const names = [...ALLOWED_BUILTINS]
+    .filter(name => !name.includes('/') || !ALLOWED_BUILTINS.has(name.split('/')[0]!))
+    .map(name => `node:${name}`);
+  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
 /** @param name without 'node:'. */
 export function builtin(name: string, clock: Clock, noteWrongCall?: WrongCallListener): unknown {
   if (name === 'timers/promises') return timersPromises(clock, noteWrongCall);

@@ -61,6 +61,7 @@ const ABSENT = new Set([
     .filter(name => name !== 'eval'),
 ]);
 
+const NO_SIGNALS = 'the kit does not simulate it; cancel a wait with clearTimeout';
 /** Said after 'uses `process` — '. */
 const INSTEAD: Readonly<Record<string, string>> = {
   process: 'a server has no process; its settings are in server.settings',
@@ -69,8 +70,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   Worker: 'a server has one thread',
   Atomics: 'a server has one thread',
   SharedArrayBuffer: 'a server has one thread',
-  AbortSignal: 'use setTimeout, and clearTimeout to give up waiting',
-  AbortController: 'use setTimeout, and clearTimeout to give up waiting',
+  AbortSignal: NO_SIGNALS,
+  AbortController: NO_SIGNALS,
   Intl: 'it depends on the clock and the language of the machine; use Date',
   WeakRef: 'a replay cannot repeat when garbage is collected',
   FinalizationRegistry: 'a replay cannot repeat when garbage is collected',

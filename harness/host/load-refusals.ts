@@ -4,6 +4,7 @@
  * Read next: module-loader.ts, which throws these errors.
  */
 import type {BoxSpec, ModuleSource} from './box';
+import {describeAllowedBuiltins} from './box-builtins';
 import {scan} from './source-scan';
 import {fileSystem, path, scripts} from './surroundings';
 
@@ -100,7 +101,7 @@ function insteadOfImport(name: string, shownAs: string, given: string): string {
   if (advice !== undefined) return advice;
   const module = name.replace(/^node:/, '').split('/')[0] ?? '';
   return Object.hasOwn(INSTEAD, module) ? INSTEAD[module] as string
-    : `a server may import ${given}, #solution/… and a few modules of Node.js, and nothing else`;
+    : `a server may import ${given}, #solution/…, ${describeAllowedBuiltins()}, and nothing else`;
 }
 
 function lineOfImport(name: string, file: string): number | null {

@@ -72,8 +72,8 @@ const RULES: Readonly<Record<Told, Rule>> = {
   import: {
     id: 'needs-only-messages-disk-and-clock',
     rule: 'a server has only its messages, its disk and its clock',
-    why: 'A server has only its messages, its disk and its clock. Anything else would tie it to ' +
-      'the machine it runs on, and a run could not be replayed.',
+    why: 'Every run must be the same when it is replayed. So a server gets only the globals and ' +
+      'modules that the kit simulates, or has checked.',
   },
   chance: {
     id: 'same-commands-same-state',

@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {readKitFile} from '../../../harness/parts/kit-files';
 import {copyOf, flotilla} from './run-flotilla';
 
 const SCRATCH = `import {RaftLog} from '#solution/log';
@@ -62,6 +63,45 @@ it('finds a majority', () => expect(majority).to.equal(2));
       expect(err).to.include('fails.test.ts:2').and.not.include('Warning');
     });
   }
+
+  function runText(name: string, text: string): ReturnType<typeof flotilla> {
+    fs.writeFileSync(path.join(mine.path, name), text);
+    return flotilla(['run', path.join(mine.path, name)]);
+  }
+
+  it('runs an example of lab 6 with the imports of the TypeScript page', () => {
+    const imports = /^import sinon[^`]*/m.exec(readKitFile('docs/typescript.md'))![0];
+    const example = /^const clock[^`]*/m.exec(readKitFile('labs/6-timing/README.md'))![0];
+    const {code, out} = runText('waits.ts', `${imports}${example}console.log(server.state.role);`);
+    expect([code, out]).to.deep.equal([0, 'candidate\n']);
+  });
+
+  it('stays strict, and takes every form of await below a shebang', () => {
+    const {code, out} = runText('waits.ts', `#!/usr/bin/env node
+      for await (const one of [1]) console.log(await (one), await await 2);
+      console.log((function self(this: unknown) { return this; })());`);
+    expect([code, out]).to.deep.equal([0, '1 2\nundefined\n']);
+  });
+
+  for (const [what, [name, line, said]] of Object.entries({
+    'never settles': ['waits.ts', 'await new Promise(() => {});', 'never finishes'],
+    'is rejected': ['waits.ts', 'await Promise.reject(new Error("no"));', 'Error: no'],
+    'is in a plain function': ['waits.ts', 'function f() { await f(); }', 'only valid in async'],
+    'is at the top of a test file': ['waits.test.ts', 'await 1;', 'inside an async function'],
+  } as const)) {
+    it(`fails with the line of an await that ${what}`, () => {
+      const {code, err} = runText(name, `type Unused = 1;\n\n${line}\nawait 2;`);
+      expect(err).to.include(said).and.include(`${name}:3`).and.not.include(`${name}:4`);
+      expect(code).to.equal(1);
+    });
+  }
+
+  it('refuses await at the top of an imported file', () => {
+    fs.writeFileSync(path.join(mine.path, 'late.ts'), 'export const one = await 1;');
+    const {code, err} = runText('waits.ts', 'import "#solution/late";');
+    expect(err).to.include('inside an async function').and.include('late.ts:1');
+    expect(code).to.equal(1);
+  });
 
   it('runs the tests of a file', () => {
     const {code, out} = flotilla(['run', path.join(mine.path, 'tests/log.test.ts')]);

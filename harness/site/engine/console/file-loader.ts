@@ -4,13 +4,15 @@
  * Read next: run-file.ts; cli/run-process.ts, which does this at a terminal.
  */
 import {TEST_PACKAGES} from '../../../guests/student-tests/test-collector';
-import {builtin, isAllowedBuiltin} from '../../../host/box-builtins';
+import {builtin, describeAllowedBuiltins, isAllowedBuiltin} from '../../../host/box-builtins';
 import {packageFor} from '../../../host/box-packages';
 import {PARAMETERS} from '../../../host/environment';
 import {refuseMisspelledImport} from '../../../host/import-advice';
 import {cachedCounters} from '../../../host/instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from '../../../host/instrumenter/insertion';
 import {fileSystem, path, scripts} from '../../../host/surroundings';
+import {asProgram, refuseTopLevelAwait} from '../../../host/top-level-await';
+import type {ProgramBody} from '../../../host/top-level-await';
 import {FINISHED, TEST_MODULES} from '../../../protocols/given-files';
 import * as scenarioLanguage from '../../../scenario';
 import {ROOT, SKELETON_FOLDER} from '../kit-image';
@@ -28,7 +30,7 @@ interface GivenNames {
   readonly process?: object;
 }
 
-type Factory = (names: GivenNames, limit: BusyLimit) => (...values: unknown[]) => void;
+type Factory = (names: GivenNames, limit: BusyLimit) => (...values: unknown[]) => unknown;
 
 export class FileLoader {
   private readonly modulesByFile = new Map<string, {exports: unknown}>();
@@ -37,16 +39,27 @@ export class FileLoader {
   constructor(private readonly limit: BusyLimit, private readonly names: GivenNames) {}
 
   load(file: string): unknown {
-    let loaded = this.modulesByFile.get(file);
-    if (loaded !== undefined) return loaded.exports;
-    loaded = {exports: {}};
+    if (!this.modulesByFile.has(file)) {
+      const compiled = scripts.compile(file);
+      if (file.startsWith(SKELETON_FOLDER)) refuseTopLevelAwait(compiled, file);
+      this.evaluate(file, compiled);
+    }
+    return this.modulesByFile.get(file)!.exports;
+  }
+
+  /** Loads a file that may use `await` outside a function. Its code has not run yet. */
+  loadProgram(file: string): ProgramBody {
+    return this.evaluate(file, asProgram(scripts.compile(file), file)) as ProgramBody;
+  }
+
+  private evaluate(file: string, compiled: string): unknown {
+    const loaded = {exports: {}};
     this.modulesByFile.set(file, loaded);
-    const code = `${HEAD}${compileWithCounters(file)}\n})`;
+    const code = `${HEAD}${withCounters(compiled, file)}\n})`;
     const factory = scripts.evaluate(code, file, -HEAD.length) as Factory;
     const evaluate = factory(this.names, this.limit);
     const importByName = (name: string): unknown => this.import(name, file);
-    evaluate(loaded.exports, importByName, loaded, file, path.dirname(file));
-    return loaded.exports;
+    return evaluate(loaded.exports, importByName, loaded, file, path.dirname(file));
   }
 
   private import(name: string, importer: string): unknown {
@@ -58,13 +71,12 @@ export class FileLoader {
     if (file !== undefined) return this.load(file);
     refuseMisspelledImport(name);
     const isPackage = !/^[.#]/.test(name);
-    const reason = isPackage ? '. A browser has only the modules in HANDOUT.md' : '';
-    throw new Error(`Cannot find module '${name}'${reason}`);
+    const reason = `. A browser has only ${TEST_PACKAGES.join(', ')}, ${describeAllowedBuiltins()}`;
+    throw new Error(`Cannot find module '${name}'${isPackage ? reason : ''}`);
   }
 }
 
-function compileWithCounters(file: string): string {
-  const code = scripts.compile(file);
+function withCounters(code: string, file: string): string {
   if (!file.startsWith(SKELETON_FOLDER)) return code;
   const counters = cachedCounters(file, code);
   scripts.mapStacksBy(file, () => withMovedColumns(code, counters));

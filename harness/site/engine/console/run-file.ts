@@ -5,6 +5,7 @@
  * Read next: file-loader.ts; real-timers.ts; cli/run-process.ts.
  */
 import {Buffer, kitModules} from '../../../host/surroundings';
+import {RunningProgram} from '../../../host/top-level-await';
 import {ownCodeReader} from '../../../report/own-code';
 import {stackWithQuote} from '../../../report/plain-test';
 import {describeNestedTests} from '../../../runner/nested-tests';
@@ -47,6 +48,7 @@ class FileRun {
   private readonly limit = new BusyLimit(error => this.fail(error));
   private readonly timers = new RealTimers(this);
   private runner: Mocha.Runner | undefined;
+  private program: RunningProgram | undefined;
   private hasEnded = false;
 
   constructor(private readonly onEnd: (done: Done) => void) {}
@@ -58,7 +60,7 @@ class FileRun {
     const loader = new FileLoader(this.limit, names);
     this.timers.runTurn(() => {
       if (isTestSource(file)) this.runTests(() => loader.load(file));
-      else this.runProgram(() => loader.load(file));
+      else this.runProgram(file, loader);
     });
   }
 
@@ -70,8 +72,10 @@ class FileRun {
 
   onIdle(): void {
     if (this.hasEnded) return;
-    if (this.runner === undefined) this.end(true);
-    else this.onError(new Error(NEVER_FINISHES));
+    if (this.runner !== undefined) return this.onError(new Error(NEVER_FINISHES));
+    const unsettled = this.program?.findUnsettledAwait();
+    if (unsettled === undefined) this.end(true);
+    else this.fail(unsettled);
   }
 
   private createProcess(file: string): object {
@@ -84,9 +88,10 @@ class FileRun {
     };
   }
 
-  private runProgram(load: () => void): void {
+  private runProgram(file: string, loader: FileLoader): void {
     eventLoop.watchRejections(reason => this.onError(reason));
-    load();
+    this.program = new RunningProgram(file);
+    this.program.run(loader.loadProgram(file)).catch((error: unknown) => this.onError(error));
   }
 
   private watchUnawaitedPromises(): UnawaitedPromises {

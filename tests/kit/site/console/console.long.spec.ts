@@ -50,6 +50,13 @@ const PROGRAMS_BY_TOPIC = {
     const emitter = new EventEmitter();
     void once(emitter, 'vote').then(console.log);
     emitter.emit('vote', 'S1');`,
+  'await outside a function': `import sinon from 'sinon';
+    import {setTimeout as sleep} from 'node:timers/promises';
+    console.log(await sleep(5, 'slept'));
+    for await (const one of [1]) console.log(await (one));
+    const clock = sinon.useFakeTimers();
+    setTimeout(() => console.log('rang'), 1e6);
+    console.log(await clock.tickAsync(1e6));`,
   'process': `process.nextTick(() => { process.stdout.write('b'); process.exit(0); });
     process.stdout.write('a');
     setTimeout(() => console.log('never'), 1000);`,
@@ -60,6 +67,10 @@ const FAULTS = [
   ['an error', 'throw Object.assign(new Error("no"), {code: 1});', 'Error: no'],
   ['an error in a timer', 'setTimeout(() => { throw new RangeError("late"); });', 'late'],
   ['a rejection', 'void Promise.reject(new Error("lost"));', 'lost'],
+  ['an await that never settles', 'await 1; await new Promise(() => {});', 'never finishes'],
+  ['a rejected await', 'await Promise.reject(new Error("refused"));', 'refused'],
+  ['an await in a plain function', 'function f() { await f(); }', 'only valid in async'],
+  ['a package', 'import "lodash";', 'node:timers/promises'],
   ['a syntax error', 'const = 1;', 'TS1134'],
   ['a missing import', 'import "#solution/none";', 'Cannot find module'],
   ['an assertion', 'require("node:assert")(false);', 'AssertionError'],
@@ -67,7 +78,7 @@ const FAULTS = [
   ['an endless loop that prints', 'for (;;) try { for (;;) console.log(1); } catch {}', 'too much'],
   ['endless promises', 'void (async () => { for (;;) await 0; })();', 'without a pause'],
 ] as const;
-const USUAL_FAULTS = FAULTS.filter(([fault]) => /timer|syntax/.test(fault));
+const USUAL_FAULTS = FAULTS.filter(([fault]) => /timer|syntax|settles/.test(fault));
 
 const OWN_TESTS = `import {expect} from 'chai';
 import sinon from 'sinon';
@@ -122,7 +133,7 @@ function testFiles(places: BothPlaces): void {
   before(async () => { student = await places.visit('warm-up', FILES); });
 
   const programs = Object.entries(PROGRAMS_BY_TOPIC);
-  const usual = programs.filter(([topic]) => topic === 'modules of Node.js');
+  const usual = programs.filter(([topic]) => /modules|await/.test(topic));
   for (const [topic, program] of casesToTest({usual, full: programs})) {
     it(`with the command line's output: ${topic}`, async () => {
       await startFile(student, 'scratch.ts', program);
