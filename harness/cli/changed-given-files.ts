@@ -3,12 +3,15 @@
  *
  * Each release lists the ids of its files in .release.json, so the check needs no git, and an
  * update brings the new ids with it.
- * Promises: line ends, added files, pages and editors' settings cause no warning.
- * Read next: instructor/handout/release-record.ts, which writes the list.
+ * Promises: line ends, added files, pages, editors' settings and added tools cause no warning.
+ * Read next: changed-package.ts; instructor/handout/release-record.ts, which writes the list.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {isCourseCopy} from '../scenario/course';
+import {decodeSavedText} from '../system/saved-text';
+import {listChangedFields} from './changed-package';
+import type {PackageFields} from './changed-package';
 import {gitId} from './finish-update.js';
 
 export const RECORD_FILE = '.release.json';
@@ -18,18 +21,32 @@ const AFFECTS_TESTS =
   /^(?:(?:harness|tests|labs)\/|(?:ts|js)config.*\.json$|package\.json$|\.mocharc)/;
 const PAGE_OR_PICTURE = /\.(?:md|svg|png)$/;
 const NAMES_SHOWN = 10;
+const FIELDS_SHOWN = 3;
 /** `npm ci` refuses a package.json that does not fit this file, so both are restored together. */
 const LOCK_FILE = 'package-lock.json';
 
 /** Maps a file's path to git's id of its released text. */
 type Ids = ReadonlyMap<string, string>;
 
+interface Release {
+  readonly ids: Ids;
+  /** The text of package.json. Records of earlier kits lack it. */
+  readonly packageText?: string | undefined;
+}
+
 /** Returns lines for the student. There are none in the kit, or in a copy without a record. */
 export function describeChangedGivenFiles(
   copy: string, {isInCourse = isCourseCopy()} = {},
 ): readonly string[] {
-  const ids = readReleasedIds(copy);
-  const changed = [...ids.keys()].filter(file => !isAsReleased(copy, file, ids));
+  const {ids, packageText = ''} = readRelease(copy);
+  const fields = findChangedFields(copy, packageText);
+  const changed = [...ids.keys()].filter(file =>
+    file === 'package.json' && fields ? fields.length > 0 : !isAsReleased(copy, file, ids));
+  const remarkOn = (file: string): string => {
+    if (!fs.existsSync(path.join(copy, file))) return ' (deleted)';
+    if (file !== 'package.json' || fields === undefined) return '';
+    return ` (${fields.slice(0, FIELDS_SHOWN).join(', ')})`;
+  };
   if (changed.length === 0) return [];
   const shown = changed.slice(0, NAMES_SHOWN);
   const others = changed.length - shown.length;
@@ -42,22 +59,34 @@ export function describeChangedGivenFiles(
     : `To restore these files: ${restoring}`;
   return [
     `These given files have changed. ${consequence}:`,
-    ...shown.map(file => `  ${file}${fs.existsSync(path.join(copy, file)) ? '' : ' (deleted)'}`),
+    ...shown.map(file => `  ${file}${remarkOn(file)}`),
     ...others === 0 ? [] : [`  and ${others} more`],
     `Keep your own code in skeleton/. ${advice}`,
   ];
 }
 
-function readReleasedIds(copy: string): Ids {
+function readRelease(copy: string): Release {
   try {
-    const {ids, originals} = JSON.parse(fs.readFileSync(path.join(copy, RECORD_FILE), 'utf8')) as
-      Record<'ids' | 'originals', Record<string, string>>;
+    const record = JSON.parse(fs.readFileSync(path.join(copy, RECORD_FILE), 'utf8')) as
+      Record<'ids' | 'originals', Record<string, string>> & Pick<Release, 'packageText'>;
     // The record keeps the original of a file if the instructor has edited it in the copy.
-    return new Map(Object.entries(ids).filter(([file]) =>
-      AFFECTS_TESTS.test(file) && !PAGE_OR_PICTURE.test(file) && !Object.hasOwn(originals, file)));
+    const ids = Object.entries(record.ids).filter(([file]) => AFFECTS_TESTS.test(file) &&
+      !PAGE_OR_PICTURE.test(file) && !Object.hasOwn(record.originals, file));
+    return {ids: new Map(ids), packageText: record.packageText};
   } catch {
     // A missing or damaged record must not keep anybody from testing or handing in.
-    return new Map();
+    return {ids: new Map()};
+  }
+}
+
+/** Returns undefined if either text is missing or malformed. */
+function findChangedFields(copy: string, released: string): readonly string[] | undefined {
+  try {
+    const text = decodeSavedText(fs.readFileSync(path.join(copy, 'package.json')));
+    return listChangedFields(JSON.parse(released) as PackageFields,
+      JSON.parse(text) as PackageFields);
+  } catch {
+    return undefined;
   }
 }
 
