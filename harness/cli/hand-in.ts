@@ -16,9 +16,10 @@ import {codeReader} from '../report/code-quote';
 import {findLoadErrors, loadReportLines} from '../report/load-report';
 import {chooseLook, tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {HandInProgress} from '../runner/hand-in-progress';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
-import {ProgressStore} from '../runner/progress-store';
+import type {ProgressStore} from '../runner/progress-store';
 import {isCourseCopy, percent} from '../scenario/course';
 import {allLabs, findGraded, usualLabs} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -66,6 +67,7 @@ export async function handInCommand(
   const isNamed = options.out !== undefined && path.resolve(options.out) === file;
   if (!isNamed && isOthersZip(file)) print(setAside(file));
   rename(`${file}.part`, file);
+  const progress = new HandInProgress(subject, labs);
   const languages: string[] = [];
   for (const lab of allLabs().filter(({isFromScratch}) => isFromScratch === true)) {
     const line = languageLine(subject, lab);
@@ -79,8 +81,8 @@ export async function handInCommand(
     ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`,
     ...ofGit, '', 'Points on the public tests (the zip is ready, so you need not wait for them):');
   const notLoaded: ScenarioResult[] = [];
-  const store = new ProgressStore(subject).load();
-  const typeErrors = await countHomePoints(texts, labs, store, lab => {
+  const {store} = progress;
+  const typeErrors = await countHomePoints(texts, labs, progress, lab => {
     notLoaded.push(...lab.notLoaded ?? []);
     const gains = lab.stepGains?.map(gain => stepGainInWords(lab.named.lab.number, gain)) ?? [];
     const reasons = [...gains, ...lab.notRun?.split('\n') ?? []].map(line => `    ${line}`);

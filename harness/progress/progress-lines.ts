@@ -18,7 +18,7 @@ import {
 } from './step-words';
 import {NO_STEP, isFinale, isOptionalReading} from './units';
 import {listStepsOnWay} from './way-progress';
-import {isLabOnShortWay} from './ways';
+import {isLabOnShortWay, isSkippedStep} from './ways';
 import type {WayName} from './ways';
 
 const WIDTH = 100;
@@ -91,19 +91,25 @@ function describeStepGain({unit, stepGain}: Standing): readonly string[] {
 }
 
 function stepRow(tally: Standing['steps'][number], standing: Standing): string[] {
-  const {step, passed, total} = tally;
+  const {step, total} = tally;
   const title = `${step.number}. ${step.title}`;
   const isUntouched = tally.state === 'waiting';
   if (standing.postponedSteps.includes(step) && isLabOnShortWay(standing.unit.lab.number)) {
-    return ['postponed', title, isUntouched ? '' : `${passed} of ${total} passed`];
+    return ['postponed', title, isUntouched ? '' : describeCount(tally, 'passed')];
   }
   const word = stepWord(tally, standing.brokenSteps.find(({number}) => number === step.number));
   const verb = tally.isOutdated || word === 'changed' ? 'passed' : 'pass';
   return [
     total + step.greps.length > 0 ? word : '',
     title,
-    total > 0 ? `${passed} of ${total} ${verb}` : '',
+    total > 0 ? describeCount(tally, verb) : '',
   ];
+}
+
+/** Counts only the tests that have run, because the others may pass or fail. */
+function describeCount({passed, total, unrun}: Tally, verb: string): string {
+  if (unrun === total) return 'not run';
+  return `${passed} of ${total - unrun} ${verb}${unrun > 0 ? `, ${unrun} not run` : ''}`;
 }
 
 /** A lab that lacks only postponed steps counts as done. */
@@ -185,7 +191,8 @@ export function nextLines(
     const finished = `You have finished the labs.${names && ` Still optional: ${names}.`}`;
     return [...fitted([finished], look), ...open];
   }
-  const {standing: {unit, state}, step, paperSteps, commandOptions: options = []} = next;
+  const {standing: {unit, state}, step, commandOptions: options = []} = next;
+  const paperSteps = wasPassedOver(next.standing, step) ? [] : next.paperSteps;
   const sentences = [`Next: ${placeOfNext({...next, step: paperSteps[0] ?? step})}`];
   if (paperSteps.length > 0) {
     const later = [...paperSteps.slice(1), step!].map(({number, title}) => `${number}: ${title}`);
@@ -233,8 +240,16 @@ function taskOf({standing, step}: Next): string {
     standing.steps.find(tally => tally.step === step) ?? standing;
   if (mayBeFixed) return 'Your code has changed since its tests failed, so run them again';
   if (failed > 0) return 'This command explains what fails';
+  if (wasPassedOver(standing, step)) return 'A later step passes, but this one has not run. Run';
   if (!waitsFor?.file) return `Read ${unit.page}, and run`;
   return `Read ${unit.page}, write ${waitsFor.functionName}() in ${waitsFor.file}, and run`;
+}
+
+/** Students often write a whole file, and then run only its last step. */
+function wasPassedOver({unit, steps}: Standing, step: Next['step']): boolean {
+  const [own, ...later] = steps.slice(steps.findIndex(tally => tally.step === step));
+  if (step === undefined || own!.unrun < own!.total) return false;
+  return !isSkippedStep(unit, step.number, 'short') && later.some(({state}) => state === 'done');
 }
 
 /**

@@ -20,6 +20,8 @@ export interface Tally {
   readonly passed: number;
   readonly failed: number;
   readonly total: number;
+  /** The number of tests that have no verdict, because they have never run. */
+  readonly unrun: number;
   readonly waitsFor: NotWrittenYet | undefined;
   /** True if a test passed on code that has changed since. */
   readonly isOutdated: boolean;
@@ -193,5 +195,6 @@ function tallyOf(all: readonly CurrentTest[]): Tally {
   const [waitsFor] = tests.flatMap(test => test.waitsFor ?? []).sort((a, b) => a.lab - b.lab);
   const isOutdated = tests.some(test => test.verdict === 'passed' && hasChanged(test));
   const mayBeFixed = failed > 0 && failures.every(hasChanged);
-  return {state, passed, failed, total: tests.length, waitsFor, isOutdated, mayBeFixed};
+  const unrun = tests.filter(({verdict}) => verdict === undefined).length;
+  return {state, passed, failed, total: tests.length, unrun, waitsFor, isOutdated, mayBeFixed};
 }

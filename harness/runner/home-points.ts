@@ -2,7 +2,7 @@
  * Runs the public tests on the files of a hand-in, and counts their points without a report.
  *
  * The tests run on a copy of the graded files. So a file that the zip lacks is missed here, too.
- * Read next: cli/hand-in.ts; mocha-tests.ts, which runs the same scenarios with a report.
+ * Read next: hand-in-progress.ts; mocha-tests.ts, which runs the same scenarios with a report.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -35,6 +35,7 @@ import {isRunning} from '../system/process-mark';
 import {removeFolder} from '../system/remove-folder.js';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
+import type {HandInProgress} from './hand-in-progress';
 import type {ProgressStore} from './progress-store';
 import {noticeSlowTests} from './subject-host';
 
@@ -58,16 +59,16 @@ export interface LabPoints {
 }
 
 interface Counting extends ResultOptions {
-  readonly store: ProgressStore;
+  readonly progress: HandInProgress;
 }
 
 /**
- * @param store has the order in which the student takes the steps.
+ * @param progress records the verdicts, and has the order in which the student takes the steps.
  * @param onLab is called as soon as a lab is counted.
  * @returns the number of type errors, or undefined if no type checker works here.
  */
 export async function countHomePoints(
-  texts: GradedTexts, labs: readonly NamedLab[], store: ProgressStore,
+  texts: GradedTexts, labs: readonly NamedLab[], progress: HandInProgress,
   onLab: (points: LabPoints) => void,
 ): Promise<number | undefined> {
   const subject = {name: 'skeleton', folder: makeFolderForCopy()};
@@ -76,13 +77,15 @@ export async function countHomePoints(
   const host = new InProcessHost({watchdog});
   try {
     writeFilesInto(subject.folder, texts);
-    const typeErrors = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
-      .then(({length}) => length, () => undefined);
+    const checking = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
+      .catch(() => undefined);
+    const options = {subject, host, progress, explain: false};
     for (const named of labs) {
-      const options = {subject, host, store, explain: false};
       onLab(await countOnProgram(named, options) ?? await countLab(named, options));
     }
-    return await typeErrors;
+    const typeErrors = await checking;
+    await progress.save(options, typeErrors ?? []);
+    return typeErrors?.length;
   } finally {
     await host.close();
     void watchdog?.stop();
@@ -120,7 +123,7 @@ async function countOnProgram(named: NamedLab, options: Counting): Promise<LabPo
   }
 }
 
-async function countLab(named: NamedLab, {store, ...options}: Counting): Promise<LabPoints> {
+async function countLab(named: NamedLab, {progress, ...options}: Counting): Promise<LabPoints> {
   const all = registry.scenariosNamed(named);
   const results: ScenarioResult[] = [];
   const loops = new RepeatedLoop();
@@ -132,9 +135,10 @@ async function countLab(named: NamedLab, {store, ...options}: Counting): Promise
     const result = await resultOf(definition, options);
     loops.note(result);
     results.push(result);
+    progress.note(definition, result, options.subject);
     if (result.verdict === 'failed') failed++;
     if (result.verdict !== 'not written') continue;
-    if (isPostponed(definition, result, store)) postponed++;
+    if (isPostponed(definition, result, progress.store)) postponed++;
     else notWritten++;
   }
   const skipped = all.slice(results.length).map(describeScenario);

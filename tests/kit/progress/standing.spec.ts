@@ -90,6 +90,23 @@ describe('a step that has failed', () => {
   });
 });
 
+describe('a step that has never run', () => {
+  const describeStatus = (all: ReturnType<typeof standingsAfter>): string =>
+    [...overviewLines(all, PLAIN), ...nextLines(all, PLAIN, {next: nextOf(all)})].join('\n');
+
+  it('has no count, and is not called unread if a later step passes', () => {
+    expect(describeStatus(standingsAfter('1:.+')))
+      .to.match(/2\. A +not run\n.*3\. B +1 of 1 pass\n.*Next: Lab 1 . log, step 2.*has not run/s);
+  });
+
+  it('counts the tests that have run, if only some have', () => {
+    const tests = [{...TESTS[0]!, verdict: 'passed' as const, order: 1}, {...TESTS[0]!, name: 'c'}];
+    const all = standingsAfter('').map(({unit}) =>
+      standingOf(unit, unit.id === '1' ? {order: 1, tests, filesByOrder: {}} : undefined, {}));
+    expect(describeStatus(all)).to.match(/2\. A +1 of 1 pass, 1 not run\n/);
+  });
+});
+
 describe('the ending of a step\'s run', () => {
   it('speaks of that step', () => {
     const log = standingsAfter('1:+?').find(({unit}) => unit.id === '1')!;

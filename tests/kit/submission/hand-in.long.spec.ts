@@ -1,5 +1,5 @@
 /**
- * `flotilla hand-in` never writes over a student's work.
+ * `flotilla hand-in` never writes over a student's work, and records what it has run.
  *
  * Read next: ../course-folder/first-term.long.spec.ts, which grades its zip.
  */
@@ -8,7 +8,11 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../../harness/host/folders.js';
-import {copyOf, flotilla} from '../cli/run-flotilla';
+import {root} from '../../../harness/host/register.js';
+import {ProgressStore} from '../../../harness/runner/progress-store';
+import {findSubject} from '../../../harness/scenario/subject';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 
 describe('flotilla hand-in', () => {
   it('refuses in one line to write over a file that is no zip', () => {
@@ -46,5 +50,43 @@ describe('flotilla hand-in', () => {
     skeleton.clean();
     expect(code, err).to.equal(0);
     expect(remaining).to.deep.equal([copies[1]]);
+  });
+});
+
+describe('the progress after hand-in', () => {
+  let mine: ReturnType<typeof copyOf>;
+  const run = (...words: readonly string[]): string =>
+    flotilla([...words, '--subject', mine.path, '--plain']).out;
+  const openStore = (): ProgressStore => new ProgressStore(findSubject(mine.path)).load();
+
+  beforeEach(() => {
+    mine = copyOf('skeleton');
+    const solved = ['log', 'network', 'framing', 'terms', 'replication', 'tests/log.test'];
+    for (const name of solved.map(stem => `${stem}.ts`)) {
+      fs.copyFileSync(path.join(root, 'reference', name), path.join(mine.path, name));
+    }
+  });
+  afterEach(() => {
+    removeFolder(openStore().folder);
+    mine.clean();
+  });
+
+  it('has finished labs as done, with their direct tests, and leads on', () => {
+    run('hand-in', '3', '4', '--out', mine.path);
+    expect(run('status')).to.match(/done +Lab 3 . replication +15 of 15 points.*Next: Lab 4/s);
+    expect([...openStore().records.keys()].map(({id}) => id)).to.deep.equal(['3']);
+  });
+
+  it('leads to a step that fails', () => {
+    edit(mine.path, 'terms.ts', 'state.votedFor = null;', '');
+    run('hand-in', '3', '--out', mine.path);
+    expect(run('status')).to.match(/Next: Lab 3 . replication, step 2.*explains what fails/s);
+  });
+
+  it('keeps a type error in a student\'s own tests', () => {
+    fs.appendFileSync(path.join(mine.path, 'tests/log.test.ts'), 'export const one: 1 = 2;');
+    run('test', 'log', '--step', '2');
+    run('hand-in', '1', '--out', mine.path);
+    expect(run('status')).to.match(/8 of 8 points.*Fix the type errors/s);
   });
 });
