@@ -26,9 +26,9 @@ export function observeTerm(server: RaftServer, term: number): void {
  *
  * There are two ways to get here, and they differ in what is forgotten:
  * - The term is later. It has not voted in that term, and does not know its leader.
- * - The term is the same: a candidate finds out that another server won. It keeps votedFor. Danger:
- *   S2 votes for itself in term 3; hears from S1, the leader of term 3, and forgets its vote; then
- *   votes for S3, also in term 3. It has voted twice, and two servers may lead one term (§5.2).
+ * - The term is the same: the server hears from that term's leader. It keeps votedFor. Danger: S2
+ *   votes for S1 in term 3, and S1 wins with that vote; S2 hears from S1, and forgets its vote;
+ *   then it votes for S3, also in term 3. S3 wins too, so two servers lead one term (§5.2).
  *
  * In both cases, clear the fields that only candidates and leaders use: votesGranted, nextIndex and
  * matchIndex. The log, commitIndex and lastApplied stay as they are. So does the election timer: a

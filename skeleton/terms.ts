@@ -23,9 +23,8 @@ export function observeTerm(server: RaftServer, term: number): void {
  * Makes this server a follower in `term`, which is currentTerm or a later one (§5.1, §5.2).
  *
  * Afterwards every field of the state must be right for a follower in that term (see state.ts).
- * Danger: S2 votes for itself in term 3; hears from S1, the leader of term 3, and forgets its
- * vote; then votes for S3, also in term 3. It has voted twice, and two servers may lead one term
- * (§5.2).
+ * Danger: S2 votes for S1 in term 3, and S1 wins with that vote; S2 hears from S1, and forgets its
+ * vote; then it votes for S3, also in term 3. S3 wins too, so two servers lead one term (§5.2).
  *
  * The election timer stays as it is: a later term may come from a candidate, so it does not show
  * that a leader is alive.

@@ -10,7 +10,7 @@ import {
   AS_FOLLOWER, CANDIDATE, EVERY_ROLE, FOLLOWERS, newFollowerIn,
 } from '../../../harness/guests/direct/sample-servers';
 import {
-  AS_FOLLOWER_REASONS, LATER_MESSAGE_REASONS, STALE_REQUEST_REASONS, TIMER, withReasons,
+  AS_FOLLOWER_REASONS, KEEPS_VOTE, LATER_MESSAGE_REASONS, STALE_REQUEST_REASONS, TIMER, withReasons,
 } from './reasons';
 
 const calls = 'replication.handleAppendEntries';
@@ -135,8 +135,7 @@ export const tests = [
     title: 'handleAppendEntries follows the leader of its term, and keeps its vote',
     why: {
       ...HEARING_REASONS,
-      votedFor: 'A server that forgets its vote can vote twice in one term. Then two candidates ' +
-        'can win.',
+      votedFor: KEEPS_VOTE,
     },
   }, SAME_TERM),
 

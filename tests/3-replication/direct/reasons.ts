@@ -9,6 +9,9 @@ import type {ServerCase} from '../../../harness/guests/direct/server-case';
 
 export const TIMER = 'the election timer';
 
+export const KEEPS_VOTE = 'A vote holds for the whole term. If it has helped to elect a leader, ' +
+  'a second vote can elect another.';
+
 export const AS_FOLLOWER_REASONS: Reasons = {
   votesGranted: 'Only a candidate collects votes, so a follower has none.',
   nextIndex: 'Only a leader sends entries, so nextIndex is empty on a follower.',

@@ -7,7 +7,7 @@ import {ANYTHING, oneOf, serverTest} from '../../../harness/guests/direct/direct
 import {
   AS_FOLLOWER, CANDIDATE, EVERY_ROLE, FOLLOWERS, newFollowerIn,
 } from '../../../harness/guests/direct/sample-servers';
-import {AS_FOLLOWER_REASONS, LATER_TERM_REASONS, TIMER} from './reasons';
+import {AS_FOLLOWER_REASONS, KEEPS_VOTE, LATER_TERM_REASONS, TIMER} from './reasons';
 
 const LATER_TERMS = [4, 10];
 
@@ -52,8 +52,7 @@ export const tests = [
     why: {
       ...AS_FOLLOWER_REASONS,
       role: 'A candidate gets here when another server has won its term. It must follow that one.',
-      votedFor: 'A server that forgets its vote can vote twice in one term. Then two candidates ' +
-        'can win.',
+      votedFor: KEEPS_VOTE,
     },
   }, [CANDIDATE, ...FOLLOWERS].map(state => ({
     // The caller has just heard from the leader, so it sets leaderId and resets the timer anyway.
@@ -74,8 +73,7 @@ export const tests = [
       currentTerm: 'Only a later term changes currentTerm. It never decreases.',
       role: 'Most messages carry the current term. A candidate or a leader that stepped down for ' +
         'them would lose its role at the first answer that it gets.',
-      votedFor: 'A server that forgets its vote can vote twice in one term. Then two candidates ' +
-        'can win.',
+      votedFor: KEEPS_VOTE,
       [TIMER]: 'Not every message comes from the leader. If each one resets the timer, a ' +
         'follower may never start an election.',
     },

@@ -92,8 +92,8 @@ function cleared(voter: ServerId, term: number, vote: Vote, atMs: number): never
     {who: voter, what: 'set votedFor to null', atMs},
   ], {
     rule: 'keeps-its-vote', source: '§5.2; Figure 2, "State"',
-    text: 'A server that clears its vote can vote again in the same term. Then two candidates ' +
-      'can both win a majority.',
+    text: 'A server that clears its vote can vote again in the same term. If the first vote ' +
+      'has helped to elect a leader, the second can elect another.',
   });
 }
 
