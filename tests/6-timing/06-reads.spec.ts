@@ -8,7 +8,7 @@ import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {NO_ENTRY, SHARED} from './because';
 import {expectNoGrowth, Traffic} from './cost';
 import {READS_AT_ONCE, READS_IN_TURN} from './extremes';
-import {expectForgottenReads, expectWaitingRead} from './long-life';
+import {expectAllAllowedAlone, expectForgottenReads, expectWaitingRead} from './long-life';
 import {ALL_HAVE_LED, READS_ARE_OPEN} from './pasts';
 import {expectAllowed, expectRefused, readAt} from './reads';
 
@@ -61,7 +61,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('many reads at one moment share a few messages', {
-      points: 0.2, servers: 5, name: 'read-many',
+      points: 0.15, servers: 5, name: 'read-many',
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('x', {servers: 5});
@@ -88,6 +88,10 @@ lab(6, 'timing', () => {
     scenario('a read waits until its entries are applied, even if another read is answered', {
       points: 0.05, name: 'read-waits-on',
     }, expectWaitingRead);
+
+    scenario('a server that is alone answers all the reads that wait for one entry', {
+      points: 0.05, name: 'read-all-waiting',
+    }, expectAllAllowedAlone);
 
     scenario('thousands of reads that wait together are all answered', {
       points: 0.03, name: 'extremes',

@@ -134,8 +134,7 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
   const reads = (found ?? {}) as Partial<TwoReads>;
   const [early, late] = reads.answered ?? [];
   if (early === undefined || late === undefined || late === 2) return;
-  throw new LabFailure({
-    kind: 'progress', rule: 'reads-wait-side-by-side',
+  throw leftWaiting({
     claim: `No answer to ${2 - late} of 2 reads, though everything that they waited for was ` +
       'applied.',
     facts: [
@@ -144,13 +143,44 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
       {who: 'the leader', what: `had answered ${early} of 2 when the first entry was applied`},
       {who: '', what: `had answered ${late} of 2 when the second one was applied, too`},
     ],
+    ...waitingReadAdvice(reads),
+  });
+}
+
+/** Several reads wait for one entry in a cluster of one, and all are allowed. @throws LabFailure */
+export async function expectAllAllowedAlone(scene: Pick<Scene, 'world' | 'addBox'>): Promise<void> {
+  const reads = 10;
+  const given = {reads} satisfies ReadCalls['waitingAlone'];
+  const allowed = await liveLong(scene, {program: 'manyReads', name: 'waitingAlone', given});
+  if (allowed === undefined || allowed === reads) return;
+  throw leftWaiting({
+    form: 'alone',
+    claim: `The leader of a cluster of one allowed ${Number(allowed)} of ${reads} waiting reads ` +
+      '— it must allow them all, because its whole log is applied.',
+    facts: [
+      {who: 'the test', what: `called leadershipBegan(), and then read() ${reads} times`},
+      {who: '', what: 'committed and applied the whole log, and called entriesApplied() once'},
+    ],
+    ...allowed === 0 ? {
+      hint: 'No follower will ever answer here. Does read() itself check for a majority? Does ' +
+        'entriesApplied check the waiting reads again, and for which index do they wait?',
+      functions: ['reads.read', 'reads.entriesApplied', userOf('reads', 'servers.length')],
+    } : {
+      hint: 'Does one call of entriesApplied allow every read that is safe? A loop skips items ' +
+        'if you remove others from its array while it runs.',
+      functions: [userOf('reads', 'lastApplied'), 'reads.entriesApplied', 'reads.read'],
+    },
+  });
+}
+
+function leftWaiting(parts: Omit<FailureParts, 'kind' | 'rule'>): LabFailure {
+  return new LabFailure({
+    kind: 'progress', rule: 'reads-wait-side-by-side', ...parts, code: [],
     why: {
       source: '§8',
       text: 'Each read waits for the entries that were committed when it was asked for. A client ' +
         'whose read is forgotten waits forever.',
     },
-    code: [],
-    ...waitingReadAdvice(reads),
   });
 }
 

@@ -239,6 +239,28 @@ export const tests = [
     });
   }),
 
+  // In a larger cluster, the answers to the next heartbeats would hide a skipped read.
+  directCase({
+    step: 5, name: 'direct-reads-all-applied', calls: APPLIED, alsoCalls: [READ],
+    title: 'entriesApplied allows every read that is safe, in one call',
+  }, async run => {
+    const leader = startServer(run, {...WITH_READS, servers: 1, log: '1'});
+    const reads = await run.setUp('three reads that wait for the state machine', async () => {
+      leader.applyUpTo(0);
+      leader.winElection();
+      const waiting = ['first', 'second', 'third'].map(place =>
+        beginRead(run, leader, `the promise of the ${place} read()`));
+      await expectSoon(run, waiting, {status: PENDING});
+      return waiting;
+    });
+    leader.applyUpTo(Infinity);
+    await expectSoon(run, reads, {
+      status: ALLOWED,
+      why: 'In a cluster of one no answer comes, so a read that this call skips waits forever. A ' +
+        'loop skips items if you remove others from its array while it runs.',
+    });
+  }),
+
   directTest({
     step: 5, name: 'direct-reads-ended', calls: ENDED, alsoCalls: [READ],
     title: 'leadershipEnded resolves every waiting read to false',

@@ -59,6 +59,19 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     caughtBy: ['read-waits-on'],
     says: /^No answer to 1 of 2 reads/,
   },
+  'splices-while-it-loops': {
+    mistake: 'Removes answered reads from the list that it loops over, and skips every second one.',
+    harms: 'progress',
+    edits: [[`${FORGETS}    for (const {allow} of allowed) allow(true);`, `
+    this.confirmed.forEach(({index, allow}, position) => {
+      if (index > lastApplied) return;
+      allow(true);
+      this.confirmed.splice(position, 1);
+    });`]],
+    caughtBy: ['read-all-waiting'],
+    says: /allowed 5 of 10 waiting reads/,
+    golden: true,
+  },
   'leaves-a-lost-round-behind': {
     mistake: 'begins a round for each new read, and forgets reads whose round was not answered',
     harms: 'progress',
