@@ -33,6 +33,20 @@ const KNOWS_LAST = 'If no entry follows the snapshot, log.lastIndex and log.last
 const STALE_RESULTS = 'Results may arrive late or twice, also from before the follower got the ' +
   'snapshot. If they move the leader back, it sends the whole snapshot again.';
 
+const FIRST_OF_TERM = 'conflictIndex is the first index in this log whose entry has conflictTerm.';
+const AT_SNAPSHOT = 'conflictTerm began inside the snapshot, so conflictIndex is ' +
+  'lastIncludedIndex or the next index.';
+const PAST_THE_END = 'This log ends before prevLogIndex, so conflictIndex is lastIndex + 1.';
+
+/** These logs follow the snapshot, and refuse a request whose prevLogTerm is 6. */
+const CONFLICTS = [
+  {log: '3 3', prevLogIndex: 6, conflictTerm: 3, conflictIndexes: [4, 5], why: AT_SNAPSHOT},
+  {log: '5 5', prevLogIndex: 6, conflictTerm: 5, conflictIndexes: [5], why: FIRST_OF_TERM},
+  {log: '3 5 5', prevLogIndex: 7, conflictTerm: 5, conflictIndexes: [6], why: FIRST_OF_TERM},
+  {log: '3 3', prevLogIndex: 9, conflictIndexes: [7], why: PAST_THE_END},
+  {log: '', prevLogIndex: 9, conflictIndexes: [5], why: PAST_THE_END},
+];
+
 const BOUNDARIES = [
   // The term is above the indexes, so that a mix-up of the two shows.
   {
@@ -232,6 +246,24 @@ export const tests = [
     state: FOLLOWER, arguments: [request(6, 5, '6')], resetsTimer: true,
     returns: {term: 6, success: false, prevLogIndex: 6},
   }]),
+
+  serverTest({
+    step: 2, name: 'direct-hints-after-snapshot', calls: HANDLES,
+    title: 'handleAppendEntries sends no wrong conflictTerm or conflictIndex after a snapshot',
+    why: {
+      ...FROM_LEADER,
+      'result.conflictTerm': 'conflictTerm is the term of this log\'s entry at prevLogIndex. If ' +
+        'the log ends before that index, there is none.',
+    },
+  }, CONFLICTS.map(({log, prevLogIndex, conflictTerm, conflictIndexes, why}) => ({
+    state: {...FOLLOWER, log}, arguments: [request(prevLogIndex, 6, '')], resetsTimer: true,
+    returns: {
+      term: 6, success: false, prevLogIndex,
+      conflictIndex: oneOf(...conflictIndexes, undefined),
+      conflictTerm: oneOf(...new Set([conflictTerm, undefined])),
+    },
+    why: {'result.conflictIndex': `${why} It is an index, and not a position in an array.`},
+  }))),
 
   serverTest({
     step: 2, name: 'direct-request-at-snapshot', calls: 'replication.appendEntriesFor',

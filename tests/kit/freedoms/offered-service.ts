@@ -37,6 +37,14 @@ export function checkAlarm(batch: string): readonly Edit[] {
 
 export const freedoms: readonly Freedom[] = [
   {
+    id: 'conflict-after-the-snapshot', change: 'conflictIndex is never the snapshot\'s last index',
+    hides: ['refuses-without-hint'],
+    edits: {'replication.ts': [[
+      'state.log.termAt(conflictIndex - 1) === conflictTerm',
+      'state.log.entryAt(conflictIndex - 1)?.term === conflictTerm',
+    ]]},
+  },
+  {
     id: 'records-as-text', change: 'each record is one string',
     edits: {'persistence.ts': [
       ['this.disk.records as readonly DiskRecord[]',

@@ -159,6 +159,9 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
   ],
   'labs/7-kv/b-snapshots.md': [
     [LIMIT, 'A snapshot\'s index can be above two billion.'],
+    [['conflict-after-the-snapshot'],
+      'If a refusal\'s `conflictTerm` began inside the snapshot, `conflictIndex` may be the ' +
+      'snapshot\'s last index or the next one.'],
     [LIMIT,
       'With a snapshot every ten entries and small commands, a disk must hold less than 2,000 ' +
       'bytes.'],

@@ -33,6 +33,17 @@ const KEEPS_QUEUE = [
 
 export const TIMED_MISTAKES: readonly DirectMistake[] = [
   {
+    ...READS, test: 'direct-reads-all-applied',
+    mistake: 'allows only one read in each call',
+    harms: 'progress',
+    edits: [[
+      'this.confirmed.filter(({index}) => index > lastApplied);\n' +
+        '    for (const {allow} of allowed) allow(true);',
+      'this.confirmed.slice(1);\n    allowed[0].allow(true);',
+    ]],
+    says: 'the second read() is still pending', why: 'a read that this call skips',
+  },
+  {
     ...READS, test: 'direct-read-skips-busy',
     mistake: 'begins its rounds with sendAppendEntries, also for a busy follower',
     harms: 'progress',
@@ -100,6 +111,24 @@ if (term < state.currentTerm && prevLogIndex < state.log.lastIncludedIndex) {
   }
   if (term < state.currentTerm) return`]],
     says: 'success: true, matchIndex: 7', why: 'confirms nothing',
+  },
+  {
+    ...REPLICATION, test: 'direct-hints-after-snapshot',
+    mistake: 'takes a position in its array for the first index of conflictTerm',
+    harms: 'nothing',
+    edits: [['  return {term, success: false, prevLogIndex, conflictTerm, conflictIndex};', `
+  const stored = state.log.entriesFrom(state.log.lastIncludedIndex + 1);
+  conflictIndex = stored.findIndex(entry => entry.term === conflictTerm) + 1;
+  return {term, success: false, prevLogIndex, conflictTerm, conflictIndex};`]],
+    says: 'result.conflictIndex is 1', why: 'lastIncludedIndex or the next index',
+  },
+  {
+    ...REPLICATION, test: 'direct-hints-after-snapshot',
+    mistake: 'counts only the entries after its snapshot when its log is too short',
+    harms: 'nothing',
+    edits: [['conflictIndex: state.log.lastIndex + 1',
+      'conflictIndex: state.log.lastIndex - state.log.lastIncludedIndex + 1']],
+    says: 'result.conflictIndex is 3', why: 'lastIndex + 1',
   },
   {
     ...REPLICATION, test: 'direct-covered-follows',
