@@ -6,6 +6,7 @@
 import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
 import {COPYING_FUNCTIONS, LogScript} from './log-script';
 import {runWithValues} from './lost-key';
+import {expectSideBySide} from './shared-entries';
 
 const options = {points: 0.1, module: 'log'};
 
@@ -53,6 +54,7 @@ lab(1, 'log', () => {
     }, async ({object}) => {
       await new LogScript(object).start('1 1 1').run();
       await new LogScript(object).holds('').start('2').holds('2').run();
+      await expectSideBySide(object);
     });
   });
 });

@@ -62,7 +62,7 @@ export const history: fc.Arbitrary<readonly HistoryStep[]> =
 export async function play(steps: readonly HistoryStep[], scene: Scene): Promise<void> {
   const tools: Tools = {
     script: new LogScript(scene.object, scene.world.isChecked), scene,
-    logs: new Map<string, string>(),
+    logs: new Map<string, string>(), keptCount: 0,
   };
   let log: ModelLog = [];
   for (const each of steps) log = take(each, log, tools);
@@ -74,6 +74,8 @@ interface Tools {
   readonly scene: Scene;
   /** For 'index/term', the one log that leads to such an entry (Log Matching). */
   readonly logs: Map<string, string>;
+  /** Each kept entry needs its own name, because a failure's program declares them all. */
+  keptCount: number;
 }
 
 function take(each: HistoryStep, log: ModelLog, tools: Tools): ModelLog {
@@ -91,8 +93,13 @@ function takeAppend({rise, meddling}: Append, log: ModelLog, tools: Tools): Mode
   const term = possibleTerm(log, Math.max(1, log.at(-1) ?? 0) + rise, tools);
   const after = [...log, term];
   const entry = {term, command: `${after.length}/${term}`};
-  if (!meddling || !scene.allows(MEDDLING)) script.appendAll([entry]);
-  else script.keep('entry', entry).append('entry', entry).spoil('entry', ['term'], term + 7);
+  if (meddling && scene.allows(MEDDLING)) {
+    tools.keptCount++;
+    const name = tools.keptCount === 1 ? 'entry' : `entry${tools.keptCount}`;
+    script.keep(name, entry).append(name, entry).spoil(name, ['term'], term + 7);
+  } else {
+    script.appendAll([entry]);
+  }
   script.holdsBriefly(drawn(after));
   return after;
 }

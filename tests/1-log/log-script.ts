@@ -26,6 +26,7 @@ import type {Change, Extent} from './log-reading';
 import {
   badlyRefused, shown, shownAnswer, unexpectedThrow, wrongAnswer, wrongValue,
 } from './log-verdicts';
+import {judgeNewLog, NEW_LOG_CHECK} from './shared-entries';
 
 /** Only a failure reads `code` and `shows`, so long ones are getters. */
 interface Step extends StepCode {
@@ -246,9 +247,10 @@ export class LogScript {
 
   /** Sends the script and judges the answers. @throws LabFailure */
   async run(): Promise<void> {
-    const answers = (await this.object.run(this.steps.flatMap(({operations}) => operations)))
-      .map(answer => this.overlookAddedFields(answer));
-    let taken = 0;
+    const script = [...NEW_LOG_CHECK, ...this.steps.flatMap(({operations}) => operations)];
+    const answers = (await this.object.run(script)).map(answer => this.overlookAddedFields(answer));
+    let taken = NEW_LOG_CHECK.length;
+    judgeNewLog(this.object, answers.slice(0, taken), this.steps);
     for (const [n, step] of this.steps.entries()) {
       const count = step.operations.length;
       try {

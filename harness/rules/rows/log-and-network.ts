@@ -120,6 +120,10 @@ export const LOG_AND_NETWORK_RULES = {
       hint: 'Do you read a missing entry? array[-1] is undefined, and [] counts as true.',
     }],
   },
+  'logs-share-nothing': {
+    title: 'Different logs share their entries',
+    harm: 'data',
+  },
   'methods-of-the-log-agree': {
     title: 'The log\'s methods disagree about its entries',
     harm: 'data',

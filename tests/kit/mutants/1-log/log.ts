@@ -1,22 +1,29 @@
 /** Mistakes in log.ts, except those in functions with a file of their own. */
 import {mutantsOf} from '../mutants-of';
 
+const OWN_ENTRIES = '  private entries: LogEntry[] = [];';
+const SHARED_ENTRIES = `
+  private get entries(): LogEntry[] { return shared; }
+  private set entries(entries: LogEntry[]) { shared = entries; }`;
+const DECLARES_SHARED =
+  ['function checkIndex(', 'let shared: LogEntry[] = [];\n\nfunction checkIndex('] as const;
+
 export const mutants = mutantsOf(1, 'log.ts', {
   // entries
   'L-shared-array': {
     mistake: 'all logs of a process keep their entries in one array',
     harms: 'data',
-    edits: [
-      ['  private entries: LogEntry[] = [];', `
-  private get entries(): LogEntry[] { return shared; }
-  private set entries(entries: LogEntry[]) { shared = entries; }`],
-      ['function checkIndex(', `
-let shared: LogEntry[] = [];
-
-function checkIndex(`],
-    ],
-    caughtBy: ['array-out', 'two-logs', 'append'],
-    says: /returned .* for append\(|after new RaftLog\(\)/,
+    edits: [[OWN_ENTRIES, SHARED_ENTRIES], DECLARES_SHARED],
+    caughtBy: ['append', 'array-out', 'two-logs', 'histories'],
+    says: /^A new RaftLog is not empty after an earlier log got entries/,
+    golden: true,
+  },
+  'L-shared-array-emptied': {
+    mistake: 'all logs keep their entries in one array, and each new log empties it',
+    harms: 'data',
+    edits: [[OWN_ENTRIES, `${SHARED_ENTRIES}\n  constructor() { shared = []; }`], DECLARES_SHARED],
+    caughtBy: ['two-logs'],
+    says: /^A RaftLog changed when a second log was made/,
   },
 
   // lastIndex
