@@ -1,18 +1,16 @@
 /**
  * Mistakes that a direct test of lab 6 or 7 must catch, with the words of its failure.
  *
- * Read next: direct-mistakes.ts, for the other labs.
+ * Read next: direct-mistakes-reads.ts, for reads.ts; direct-mistakes.ts, for the other labs.
  */
 import type {DirectMistake} from './direct-mistakes';
 
-const READS = {lab: 6, file: 'reads.ts'};
 const TIMING = {lab: 6, file: 'timing.ts'};
 const SNAPSHOT_LOG = {lab: 7, file: 'log.ts'};
 const REPLICATION = {lab: 7, file: 'replication.ts'};
 const COMPACTION = {lab: 7, file: 'compaction.ts'};
 const SNAPSHOT_COMMIT = {lab: 7, file: 'commit.ts'};
 const SNAPSHOT_TIMING = {lab: 7, file: 'timing.ts'};
-const SNAPSHOT_READS = {lab: 7, file: 'reads.ts'};
 const PERSISTENCE = {lab: 7, file: 'persistence.ts'};
 const KV_STORE = {lab: 7, file: 'kv-store.ts'};
 const KV_SERVER = {lab: 7, file: 'kv-server.ts'};
@@ -32,31 +30,6 @@ const KEEPS_QUEUE = [
 ] as const;
 
 export const TIMED_MISTAKES: readonly DirectMistake[] = [
-  {
-    ...READS, test: 'direct-reads-all-applied',
-    mistake: 'allows only one read in each call',
-    harms: 'progress',
-    edits: [[
-      'this.confirmed.filter(({index}) => index > lastApplied);\n' +
-        '    for (const {allow} of allowed) allow(true);',
-      'this.confirmed.slice(1);\n    allowed[0].allow(true);',
-    ]],
-    says: 'the second read() is still pending', why: 'a read that this call skips',
-  },
-  {
-    ...READS, test: 'direct-read-skips-busy',
-    mistake: 'begins its rounds with sendAppendEntries, also for a busy follower',
-    harms: 'progress',
-    edits: [['this.server.sendHeartbeat(follower)', 'this.server.sendAppendEntries(follower)']],
-    says: 'carried \'x\' to S2 is 21', why: 'only server.sendHeartbeat',
-  },
-  {
-    ...READS, test: 'direct-reads-lead-again',
-    mistake: 'counts rounds from 0 in each term, but keeps the answers of earlier terms',
-    harms: 'data',
-    edits: [['this.answered.clear();', 'this.round = 0;']],
-    says: 'is resolved to true', why: 'answers from its earlier term',
-  },
   {
     ...TIMING, test: 'direct-busy-heartbeats',
     mistake: 'starts its wait for lost entries again with each answer to a heartbeat',
@@ -91,15 +64,6 @@ export const TIMED_MISTAKES: readonly DirectMistake[] = [
       ['if (!this.isWaitingFor(follower)) this.sendTo(follower);', 'void follower;'],
     ],
     says: 'The test stopped in its set-up',
-  },
-  {
-    ...READS, test: 'direct-read-next-round',
-    mistake: 'never begins a round for the reads that waited',
-    harms: 'progress',
-    edits: [
-      ['if (this.queued.length > 0) this.beginRound();', ''],
-    ],
-    says: 'the last read() is still pending', why: 'waits forever if nobody begins it',
   },
   {
     ...REPLICATION, test: 'direct-covered-earlier-term',
@@ -257,16 +221,6 @@ ${CHECKS_TERM}`]],
     if (conversation.sentFrom <= this.server.state.log.lastIncludedIndex) return true;
     return Date.now() - conversation.sentAtMs`]],
     says: 'the snapshot is not sent again', why: 'never catches up',
-  },
-  {
-    ...SNAPSHOT_READS, test: 'direct-reads-with-snapshot',
-    mistake: 'allows a read only if its log still has an applied entry of its own term',
-    harms: 'progress',
-    edits: [['    const {lastApplied} = this.server.state;\n', `
-    const {lastApplied, log, currentTerm} = this.server.state;
-    if (log.entryAt(lastApplied)?.term !== currentTerm) return;
-`]],
-    says: 'read() is still pending', why: 'with entryAt',
   },
   {
     ...PERSISTENCE, test: 'direct-syncs-after-snapshot',
