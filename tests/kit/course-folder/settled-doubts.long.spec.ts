@@ -49,7 +49,8 @@ describe('in a course,', () => {
         trial.write(`lab/${file}`, 'x');
         await trial.grade(1, 'lab');
         const refused = currentGrades(trial.open()).grades.filter(({refusals}) => refusals);
-        expect(refused.map(({student}) => student?.id)).to.deep.equal(['s100']);
+        expect(refused.map(({student}) => student?.id))
+          .to.deep.equal(file.includes('+') ? ['s100', 's101'] : ['s100']);
         expect(trial.gradebook()['s100']).to.match(/^,/);
       });
     }

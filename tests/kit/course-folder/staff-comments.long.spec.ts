@@ -169,7 +169,7 @@ describe('a comment', () => {
     expect(trial.read('results/gradescope/s104.json')).to.include('end\\n    second line');
   });
 
-  it('leaves a group one row while all members have the same', async () => {
+  it('reaches only the partners to whom it is given', async () => {
     trial.handIn('pair/s103+s104', 10);
     await trial.grade(1, 'pair');
     const second = await TrialSheet.write(trial);
@@ -178,7 +178,7 @@ describe('a comment', () => {
     expect(textsOf('s104')).to.deep.equal([]);
     await second.set('s104', {comment: 'Good.'}).give();
     expect(gradeOfStudent(trial, 's104'))
-      .to.deep.include({submission: 's103+s104', comments: [{lab: 1, text: 'Good.'}]});
+      .to.deep.include({submission: 's103+s104 (Eve Stone)', comments: [{lab: 1, text: 'Good.'}]});
   });
 
   it('follows an anonymous submission to its student, with the marks', async () => {
