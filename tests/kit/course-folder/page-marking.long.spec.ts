@@ -384,7 +384,7 @@ describe('marking on the page', () => {
     expect(incidents).to.deep.equal(['beforeunload']);
   });
 
-  it('follows the links to a pair\'s page after a mark has renamed it', async () => {
+  it('follows the links to a partner\'s page after a grading has renamed it', async () => {
     trial.handIn('pair/s103+s104', 7);
     await trial.grade(1, 'pair');
     await open('lab-1.html');
@@ -396,6 +396,8 @@ describe('marking on the page', () => {
     await page.locator('.marks').getByRole('link', {name: /Eve/}).click();
     await page.locator('.marks').getByRole('link', {name: /Dan/}).waitFor();
     expect(await page.locator('.story > .lead').first().innerText()).not.to.include('3 of 5');
+    trial.handIn('again/s104+s103', 7);
+    await trial.grade(1, 'again');
     await page.goto(fromClass);
     await sees(page.locator('.story > .lead'), '3 of 5');
     await page.locator('.marks').getByRole('link', {name: /Eve/}).waitFor();

@@ -1,6 +1,7 @@
 /** Marking in two tabs of one browser: each shows what is saved, and saves what it shows. */
 import {expect} from 'chai';
 import type {Page} from 'playwright-core';
+import {fileNamesOf} from '../../../harness/instructor/reports/html/file-names';
 import {click, entry, refresh, sees, useTabs} from './marking-tabs';
 import type {TrialCourse} from './trial-course';
 import {ADJUSTMENT, COMMENT, TrialPage} from './trial-page';
@@ -34,13 +35,14 @@ describe('marking in two tabs', () => {
     const tab = await open('all.html#find=s10');
     const figures = tab.locator('main > .lead, tr.figures, [aria-labelledby=points], ' +
       '[aria-labelledby=labs], [aria-labelledby=term]');
-    const ofOneRow = await figures.allInnerTexts();
-    expect(String(ofOneRow)).to.include('Median of 5 students').and.include('5 scores');
-    expect(await tab.getByRole('row', {name: /Dan.*Eve/}).count()).to.equal(1);
+    const before = await figures.allInnerTexts();
+    expect(String(before)).to.include('Median of 5 students').and.include('5 scores');
+    for (const name of [/Dan Roe/, /Eve Stone/]) {
+      expect(await tab.getByRole('row', {name}).count()).to.equal(1);
+    }
     colleague.add('Dan', COMMENT, {value: 'Well explained.'});
-    await refresh(tab);
-    await tab.getByRole('row', {name: /Dan.*Eve/}).waitFor({state: 'detached'});
-    expect(await figures.allInnerTexts()).to.deep.equal(ofOneRow);
+    await tab.reload();
+    expect(await figures.allInnerTexts()).to.deep.equal(before);
     colleague.add('Eve', COMMENT, {value: 'Well explained.'});
   });
 
@@ -54,7 +56,8 @@ describe('marking in two tabs', () => {
       return tab;
     };
     const classTab = await openSorted();
-    const pairTab = await open('submissions/s103+s104.html');
+    const [file] = fileNamesOf(['s103+s104 (Dan Roe)']);
+    const pairTab = await open(`submissions/${file}.html`);
     await pairTab.keyboard.type('a-2\nLate demo\n');
     await sees(entry(pairTab, 'Adjustment'), 'Saved.');
     await refresh(classTab);
