@@ -138,7 +138,7 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
       : {remark: lookNear(`line ${named.line}, in ${first.name}`)};
     return {...named, ...remark, otherPlaces: rivals.map(functionPlace)};
   }
-  const ofLab = ran.filter(({file}) => inquiry.isOfLab(file));
+  const ofLab = ran.filter(known => inquiry.isOfLab(known));
   const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;
   const {stack = []} = evidence.failing[0]!.parts;
   const isOnStack = stack.some(frame => holderOf(frame, evidence.functions) === first);
@@ -274,7 +274,7 @@ function listSharingState(
   leaders: readonly SourceFunction[], inquiry: Inquiry, evidence: Evidence,
 ): readonly SourceFunction[] {
   const {named} = blameIn(evidence.failing[0]!, evidence);
-  const ran = evidence.functions.filter(one => inquiry.isOfLab(one.file) && inquiry.hasRun(one));
+  const ran = evidence.functions.filter(one => inquiry.isOfLab(one) && inquiry.hasRun(one));
   const classesOf = (some: readonly SourceFunction[]): readonly AnyNode[] => some
     .filter(known => ran.includes(known))
     .flatMap(known => inquiry.parsed(known.file).classOf(known) ?? []);

@@ -59,7 +59,7 @@ export function variablesIn(pattern: AnyNode): readonly AnyNode[] {
 /** Getters and functions that are passed on count as called. */
 export function callsInNode(node: AnyNode): readonly string[] {
   return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => {
-    if (one.type !== 'CallExpression') return isOwnMember(one) ? [one] : [];
+    if (one.type !== 'CallExpression') return isOwnMember(one) || isImport(one) ? [one] : [];
     // An imported function is called as `(0, helpers_1.majority)(…)`.
     const callee = one.callee.type === 'SequenceExpression'
       ? one.callee.expressions.at(-1)! : one.callee;
@@ -69,6 +69,12 @@ export function callsInNode(node: AnyNode): readonly string[] {
 
 export function isOwnMember(node: AnyNode): boolean {
   return node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
+}
+
+/** The compiler writes an imported name as `helpers_1.majority`. */
+function isImport(node: AnyNode): boolean {
+  return node.type === 'MemberExpression' && node.object.type === 'Identifier' &&
+    /_\d+$/.test(node.object.name);
 }
 
 function distinct(names: readonly string[]): readonly string[] {

@@ -16,7 +16,7 @@ import type {CodePiece} from './code-pieces';
 /** Change this text whenever code-pieces.ts splits a file differently. */
 const CACHE_KEY = 'code pieces 1';
 
-interface Piece extends CodePiece {
+export interface Piece extends CodePiece {
   readonly file: string;
   /** False in a file that the student has added. */
   readonly isInLabFile: boolean;
@@ -116,7 +116,7 @@ export class StepCode {
 }
 
 /** A class's own piece has its constructor, and a run knows that function by this name. */
-function functionKey({file, name}: Piece, pieces: readonly Piece[]): string {
+export function functionKey({file, name}: Piece, pieces: readonly Piece[]): string {
   const isClass = pieces.some(member => member.file === file && member.owner === name);
   return `${file} ${isClass ? 'constructor' : name}`;
 }
@@ -183,7 +183,7 @@ function listCodeSoFar(
 }
 
 /** The pieces keep the order of their files. */
-function followUses(
+export function followUses(
   start: readonly Piece[], usesByPiece: ReadonlyMap<Piece, readonly Piece[]>,
   isFollowed: (piece: Piece) => boolean,
 ): readonly Piece[] {
@@ -216,7 +216,7 @@ function findEntryPoints(
   });
 }
 
-function findUses(pieces: readonly Piece[]): ReadonlyMap<Piece, readonly Piece[]> {
+export function findUses(pieces: readonly Piece[]): ReadonlyMap<Piece, readonly Piece[]> {
   const askedClasses = new Set(pieces.filter(({askedAt}) => askedAt).map(({owner}) => owner));
   const usesByPiece = new Map<Piece, readonly Piece[]>();
   for (const file of new Set(pieces.map(piece => piece.file))) {

@@ -22,12 +22,12 @@ export function blameIn(failure: WatchedFailure, {functions, isOfLab}: Evidence)
   const holders = (frames: readonly string[]): readonly SourceFunction[] =>
     frames.flatMap(frame => holderOf(frame, functions) ?? []);
   // A stack has places beside it only if there is a cause, and then its functions just stumbled.
-  const onStack = places.length > 0 ? [] : holders(stack).filter(({file}) => isOfLab(file));
+  const onStack = places.length > 0 ? [] : holders(stack).filter(isOfLab);
   // A test of a single object shows its calls as code, and the last one shows what is wrong.
   const lastCall = code.findLast(line => !line.startsWith('//'))?.split(/\W+/) ?? [];
   const called = functions.filter(({name}) => lastCall.includes(name));
   // A direct test's labels are about all its steps, so the call of the failed step comes first.
-  const failedCall = functions.filter(({name, file}) => name === call && isOfLab(file));
+  const failedCall = functions.filter(known => known.name === call && isOfLab(known));
   const [classes, others] = splitClasses(responsible);
   const hasRun = (candidate: SourceFunction): boolean => ranIn(candidate, failure.ran);
   const named = [...onStack, ...failedCall, ...holders(others), ...called].filter(hasRun);
@@ -48,7 +48,7 @@ function splitClasses(places: readonly string[]): readonly [readonly string[], r
 export function listSuspects(evidence: Evidence): readonly SourceFunction[] {
   const {failure, responsible} = blameIn(evidence.failing[0]!, evidence);
   return evidence.functions.filter(candidate => ranIn(candidate, failure.ran))
-    .filter(candidate => evidence.isOfLab(candidate.file) || responsible.has(candidate));
+    .filter(candidate => evidence.isOfLab(candidate) || responsible.has(candidate));
 }
 
 /**

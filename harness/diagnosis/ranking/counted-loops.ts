@@ -20,7 +20,7 @@ export function withLoopFirst(ranking: Ranking, evidence: Evidence, inquiry: Inq
   if (isCountedLoop !== true) return ranking;
   const [looping] = stack.flatMap(frame => {
     const known = holderOf(frame, evidence.functions);
-    if (known === undefined || !evidence.isOfLab(known.file)) return [];
+    if (known === undefined || !evidence.isOfLab(known)) return [];
     const line = Number(/(\d+)\)?$/.exec(frame)?.[1]);
     return isInLoop(line, known, inquiry) ? [known] : [];
   });

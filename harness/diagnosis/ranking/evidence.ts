@@ -24,8 +24,8 @@ export interface Evidence {
   /** The failures of other problems, which may or may not have the same mistake. */
   readonly otherFailing: readonly WatchedFailure[];
   readonly passing: readonly RanStatements[];
-  /** Whether the lab that fails, or its part, asks for work in a file. */
-  isOfLab(file: string): boolean;
+  /** Whether a function is in a file of the failing lab or part, or is a helper that those use. */
+  isOfLab(known: SourceFunction): boolean;
   /** Absent if nothing is known of the student's earlier runs, as in grading. */
   readonly history?: WorkHistory | undefined;
 }

@@ -23,7 +23,7 @@ export function findOnlyTested(evidence: Evidence): SourceFunction | undefined {
   const [tested, ...namesakes] = thatRan.filter(known => isLabelOf(known, label));
   if (tested === undefined || namesakes.length > 0) return undefined;
   const hasFailedInOtherCall = parts.call !== tested.name &&
-    thatRan.some(({name, file}) => name === parts.call && evidence.isOfLab(file));
+    thatRan.some(known => known.name === parts.call && evidence.isOfLab(known));
   return hasFailedInOtherCall ? undefined : tested;
 }
 

@@ -24,6 +24,7 @@ import type {Evidence, RanStatements, WatchedFailure, WorkHistory} from './evide
 import {functionsOf} from './functions';
 import type {SourceFunction} from './functions';
 import {unselectedThatPass} from './unselected-tests';
+import {listUnusedHelpers} from './unused-helpers';
 import type {LaterFailure} from './used-steps';
 
 export class Inquiry {
@@ -36,6 +37,7 @@ export class Inquiry {
   private statements: WhatRan['statements'] = [];
   private ranInTold: readonly number[] | undefined;
   private filesOfLab: readonly string[] | undefined;
+  private unusedHelpers: ReadonlySet<string> | undefined;
   private hasLooped = false;
   private hasUnselected = false;
   private readonly filesByName = new Map<string, ParsedFile>();
@@ -108,10 +110,22 @@ export class Inquiry {
     return ranIn(known, new Set(this.ranInTold));
   }
 
-  /** Whether the lab that fails, or its part, asks for work in a file. */
-  isOfLab(file: string): boolean {
-    this.filesOfLab ??= withHelperFiles(filesWorkedOn(this.lab, this.subject.name), this.subject);
-    return this.filesOfLab.includes(file);
+  /** Whether a function is in a file of the failing lab or part, or is a helper that those use. */
+  isOfLab({file, name}: SourceFunction): boolean {
+    const labFiles = filesWorkedOn(this.lab, this.subject.name);
+    if (labFiles.includes(file)) return true;
+    this.filesOfLab ??= withHelperFiles(labFiles, this.subject);
+    if (!this.filesOfLab.includes(file)) return false;
+    this.unusedHelpers ??= this.findUnusedHelpers(this.filesOfLab, labFiles);
+    return !this.unusedHelpers.has(`${file} ${name}`);
+  }
+
+  /** Whether the student has added a function of this lab, so that no step asks for it. */
+  isHelper(known: SourceFunction): boolean {
+    const {lab} = this.lab;
+    const asked = [lab, ...lab.parts ?? []]
+      .flatMap(({functionsByStep = {}}) => Object.values(functionsByStep).flat());
+    return this.isOfLab(known) && !asked.some(word => word.split('.').at(-1) === known.name);
   }
 
   /** Adds the tests that were not selected to `passed`, if they pass. */
@@ -141,8 +155,22 @@ export class Inquiry {
       .filter(({file}) => this.pathOf(file) !== undefined);
     return {
       functions, failing, otherFailing: [], passing: [], history: this.readHistory(),
-      isOfLab: file => this.isOfLab(file),
+      isOfLab: known => this.isOfLab(known),
     };
+  }
+
+  private findUnusedHelpers(
+    files: readonly string[], labFiles: readonly string[],
+  ): ReadonlySet<string> {
+    const {readCompiled = scripts.compile} = this.search;
+    try {
+      const codes = files.filter(shownAs => this.pathOf(shownAs) !== undefined)
+        .map(shownAs => [shownAs, readCompiled(this.pathOf(shownAs)!)] as const);
+      return listUnusedHelpers(new Map(codes), labFiles);
+    } catch {
+      // The failed test may not load a file with a syntax error, and that file may use any helper.
+      return new Set();
+    }
   }
 
   private readHistory(): WorkHistory | undefined {

@@ -101,7 +101,7 @@ function score(
 ): Score {
   let points = pointsFromFailures(suspect, blames.ofProblem, evidence);
   points += POINTS.ranLast * share(evidence.failing, ({ranLast}) => ranIn(suspect, ranLast));
-  if (evidence.isOfLab(suspect.file)) points += POINTS.ofLab;
+  if (evidence.isOfLab(suspect)) points += POINTS.ofLab;
   if (evidence.history?.isOfStep(suspect) === true) points += POINTS.ofStep;
   if (evidence.history?.isUnchanged(suspect) === false) points += POINTS.changed;
   const total = points + pointsFromFailures(suspect, blames.ofRun, evidence);
