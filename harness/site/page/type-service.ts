@@ -14,6 +14,7 @@ import {codeReader, quotePlace} from '../../report/code-quote';
 import type {TypeErrorLine} from '../../report/report-ending';
 import {explainSyntaxError} from '../../scenario/syntax-error';
 import {typeErrorHint, withoutPromiseAdvice} from '../../scenario/type-error-hint';
+import {isTestSource} from '../../system/source-names';
 import type {SiteUnit, Texts} from '../site-data';
 import {connectionIsFree} from './engine-worker';
 import {loadPiece} from './pieces';
@@ -22,6 +23,9 @@ import {SealedWorker} from './sealed-worker';
 import type {TypeAnswers, TypeQuestion} from './type-worker';
 
 export type CodeError = TypeErrorLine & {readonly isSyntax: boolean};
+
+/** TypeScript refuses `await` outside a function, which the Console allows in a scratch file. */
+const TOP_LEVEL_AWAIT = 1309;
 
 export class TypeService {
   private worker: SealedWorker<Texts | TypeQuestion, {id: number; answer: never}> | undefined;
@@ -75,7 +79,9 @@ export class TypeService {
     return [
       linter(async () => {
         const problems = await this.ask('problems', [name]) ?? [];
-        return problems.map(problem => ({...problem, severity: 'error'}));
+        const mayBeScratch = !Object.hasOwn(this.work.given, name) && !isTestSource(name);
+        return problems.filter(({code}) => !mayBeScratch || code !== TOP_LEVEL_AWAIT)
+          .map(problem => ({...problem, severity: 'error'}));
       }),
       autocompletion({override: [context => this.complete(name, context)]}),
       hoverTooltip(async (_view, pos) => {
