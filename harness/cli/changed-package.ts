@@ -10,7 +10,7 @@ type Versions = Readonly<Record<string, string>>;
 
 export interface PackageFields {
   readonly [field: string]: unknown;
-  readonly flotilla?: {readonly handout?: object};
+  readonly flotilla?: {readonly [setting: string]: unknown; readonly handout?: object};
   readonly scripts?: Versions;
   readonly dependencies?: Versions;
   readonly devDependencies?: Versions;

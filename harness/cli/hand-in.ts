@@ -68,11 +68,7 @@ export async function handInCommand(
   if (!isNamed && isOthersZip(file)) print(setAside(file));
   rename(`${file}.part`, file);
   const progress = new HandInProgress(subject, labs);
-  const languages: string[] = [];
-  for (const lab of allLabs().filter(({isFromScratch}) => isFromScratch === true)) {
-    const line = languageLine(subject, lab);
-    if (line !== undefined) languages.push(line, ...await versionWarnings(subject, lab));
-  }
+  const languages = await describeLanguages(subject);
   const ofGit = checksumInGit === checksum ? []
     : [`If you hand in with git, it is ${checksumInGit}, because git changes Windows line ends.`];
   const shown = path.relative(process.cwd(), file);
@@ -99,6 +95,15 @@ export async function handInCommand(
   print('', `Nothing has been sent. Upload ${shown} to your course.`,
     `Your feedback will show the checksum ${checksum} if these files were graded.`, ...ofGit);
   await leave(EXIT.passed);
+}
+
+async function describeLanguages(subject: Subject): Promise<readonly string[]> {
+  const lines: string[] = [];
+  for (const lab of allLabs().filter(({isFromScratch}) => isFromScratch === true)) {
+    const line = languageLine(subject, lab);
+    if (line !== undefined) lines.push(line, ...await versionWarnings(subject, lab));
+  }
+  return lines;
 }
 
 /**

@@ -37,7 +37,7 @@ export function asProgram(compiled: string, file: string): string {
   return instrument(withMovedColumns(code, probes), probes);
 }
 
-/** @throws SyntaxError with a stack that has only the line of the first `await` outside a function. */
+/** @throws SyntaxError whose stack has only the line of the first `await` outside a function. */
 export function refuseTopLevelAwait(code: string, file: string): void {
   const [first] = findAwaits(code, file);
   if (first === undefined) return;

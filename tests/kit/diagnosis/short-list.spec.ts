@@ -15,7 +15,8 @@ describe('the short list of a function with a helper', () => {
     isOfLab: () => true, isHelper: (known: SourceFunction) => known === helper,
   };
   const shorten = (...listed: SourceFunction[]): string => {
-    const ranking = {suspects: [tested, other!, asked!, helper!], leaders: listed, hasThrown: false};
+    const suspects = [tested, other!, asked!, helper!];
+    const ranking = {suspects, leaders: listed, hasThrown: false};
     return shortenList(listed, ranking, inquiry).map(({name}) => name).join(' ');
   };
 
