@@ -4,14 +4,13 @@
  * Each release lists the ids of its files in .release.json, so the check needs no git, and an
  * update brings the new ids with it.
  * Promises: line ends, added files, pages, editors' settings and added tools cause no warning.
- * Read next: changed-package.ts; instructor/handout/release-record.ts, which writes the list.
+ * Read next: instructor/handout/release-record.ts, which writes the list.
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isDeepStrictEqual} from 'node:util';
 import {isCourseCopy} from '../scenario/course';
 import {decodeSavedText} from '../system/saved-text';
-import {listChangedFields} from './changed-package';
-import type {PackageFields} from './changed-package';
 import {gitId} from './finish-update.js';
 
 export const RECORD_FILE = '.release.json';
@@ -33,6 +32,19 @@ interface Release {
   /** The text of package.json. Records of earlier kits lack it. */
   readonly packageText?: string | undefined;
 }
+
+type Versions = Readonly<Record<string, string>>;
+
+interface PackageFields {
+  readonly [field: string]: unknown;
+  readonly flotilla?: {readonly [setting: string]: unknown; readonly handout?: object};
+  readonly scripts?: Versions;
+  readonly dependencies?: Versions;
+  readonly devDependencies?: Versions;
+}
+
+/** Node.js, mocha, nyc or the kit reads these as a whole, so an addition counts too. */
+const WHOLE_FIELDS = ['name', 'type', 'bin', 'exports', 'imports', 'mocha', 'nyc'];
 
 /** Returns lines for the student. There are none in the kit, or in a copy without a record. */
 export function describeChangedGivenFiles(
@@ -88,6 +100,34 @@ function findChangedFields(copy: string, released: string): readonly string[] | 
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Lists the changed fields that the tests depend on, such as 'imports' and 'scripts.test'.
+ * @internal
+ */
+export function listChangedFields(released: PackageFields, own: PackageFields): readonly string[] {
+  const ownVersions = {...own.devDependencies, ...own.dependencies};
+  const packages = Object.entries(released.dependencies ?? {})
+    .filter(([name, version]) => withoutRange(ownVersions[name]) !== withoutRange(version));
+  const scripts = Object.entries(released.scripts ?? {})
+    .filter(([name, script]) => own.scripts?.[name] !== script);
+  return [
+    ...WHOLE_FIELDS.filter(field => !isDeepStrictEqual(own[field], released[field])),
+    ...isDeepStrictEqual(readKitSettings(own), readKitSettings(released)) ? [] : ['flotilla'],
+    ...scripts.map(([name]) => `scripts.${name}`),
+    ...packages.map(([name]) => `dependencies.${name}`),
+  ];
+}
+
+/** npm writes '^6.0.3' when a tool's guide installs a package that is there already. */
+function withoutRange(version: string | undefined): string | undefined {
+  return version?.replace(/^[\^~]/, '');
+}
+
+/** Students may turn the trial edits on and off. */
+function readKitSettings({flotilla}: PackageFields): object {
+  return {...flotilla, handout: {...flotilla?.handout, guidance: undefined}};
 }
 
 function isAsReleased(copy: string, file: string, ids: Ids): boolean {

@@ -1,6 +1,6 @@
 /** Only the fields of package.json that the tests depend on count as a change. */
 import {expect} from 'chai';
-import {listChangedFields} from '../../../harness/cli/changed-package';
+import {listChangedFields} from '../../../harness/cli/changed-given-files';
 
 const RELEASED = {
   name: 'flotilla',
