@@ -14,8 +14,10 @@ export const part: Part = {
     // Users' editors and programs find two JSON schemas at this path.
     ['harness/grade'],
     ['harness/instructor/handout'],
-    ['exams', 'grader', 'journal', 'people', 'points', 'reports']
-      .map(folder => `harness/instructor/${folder}`),
+    ...[
+      'model', 'inputs', 'intake', 'journal', 'people', 'points', 'reports', 'upkeep', 'grader',
+      'exams',
+    ].map(folder => [`harness/instructor/${folder}`]),
     ['harness/instructor/similarity'],
     ['harness/instructor/course-folder'],
     ['harness/instructor/marking'],
@@ -24,8 +26,8 @@ export const part: Part = {
   needs: ['tutor', 'diagnosis', 'player'],
   addCommands: program => (require('./commands/commands') as typeof import('./commands/commands'))
     .addInstructorsCommands(program),
-  service: () => (require('./reports/failure-feedback') as
-    typeof import('./reports/failure-feedback')).failureFeedback,
+  service: () => (require('./grader/full-feedback') as
+    typeof import('./grader/full-feedback')).failureFeedback,
   decidesVerdicts: [
     'harness/instructor/grader/engine',
     'harness/instructor/grader/sandbox',
@@ -56,10 +58,11 @@ export const part: Part = {
     'harness/instructor/course-folder/new-course.ts': 'It draws the secret of a new course.',
     'harness/instructor/journal': 'It dates the journal.',
     'harness/instructor/grader/grade-class.ts': 'It names and dates a run.',
+    'harness/instructor/grader/roster-correction.ts': 'It dates the journal.',
+    'harness/instructor/grader/run-line.ts': 'It dates the journal.',
     'harness/instructor/grader/timed.ts': 'It times the grading of a submission.',
     'harness/instructor/grader/worker-pool.ts': 'It limits the time of workers.',
     'harness/instructor/marking/browser': 'The page asks now and then whether the command runs.',
-    'harness/instructor/people/roster-correction.ts': 'It dates the journal.',
     'harness/instructor/reports/running-page.ts': 'It shows how long a run has taken.',
     'harness/instructor/grader/sandbox/process-shortage.ts': 'It watches running processes.',
     'harness/instructor/grader/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',
@@ -71,6 +74,7 @@ export const part: Part = {
       'It waits for a search that another worker is doing.',
     'harness/instructor/grader/verdicts/known-verdicts.ts':
       'It waits for a verdict that another worker is finding.',
+    'harness/instructor/upkeep/merge.ts': 'It dates the choice of a policy.',
     'harness/instructor/commands': 'Commands show progress, limit time and draw secrets.',
   },
 };

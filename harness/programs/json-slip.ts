@@ -3,7 +3,7 @@
  *
  * Promises: the result is the same on every Node.js, whose own parser's messages differ. A rule
  * quotes nothing from the text, so equal slips are counted as one problem.
- * Read next: bad-lines.ts and instructor/points/json-text.ts, which show the place.
+ * Read next: bad-lines.ts and instructor/inputs/json-text.ts, which show the place.
  */
 
 export interface JsonSlip {

@@ -3,19 +3,19 @@
  *
  * Read next: journal/acts.ts.
  */
-import {momentInWords} from '../points/lateness';
-import {momentWith, offsetMs} from '../points/calendar';
 import {listConfirmedCodes} from '../points/confirmations';
-import type {Extension} from '../points/policy';
-import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
 import type {ActLine, AdjustEntry, ConfirmedItem, StudentReference} from '../journal/acts';
 import type {Edit, GivenCell, Owner} from '../journal/edits';
-import {studentLabel} from '../points/point-changes';
-import type {HistoryEntry} from '../journal/undo';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {alignColumns, counted} from '../../world/text-layout';
+import {momentWith, offsetMs} from '../model/calendar';
+import {momentInWords} from '../model/lateness';
+import {oneLine} from '../model/plain-text';
+import type {Extension} from '../model/policy';
+import {studentLabel} from '../people/student-label';
+import type {HistoryEntry} from '../upkeep/undo';
 
 const MINUTE_MS = 60_000;
 

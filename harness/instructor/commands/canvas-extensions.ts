@@ -8,13 +8,13 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {versionsOf} from '../journal/versions';
-import {hoursLate} from '../points/calendar';
+import {hoursLate} from '../model/calendar';
+import {deadlineFor} from '../model/due-day';
+import type {Grade} from '../model/grade';
+import {lateRuleInWords} from '../model/late-rule';
+import {momentInWords} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import {deadlineFor} from '../points/due-day';
-import type {Grade} from '../points/grade';
-import {lateRuleInWords} from '../points/late-rule';
-import {momentInWords} from '../points/lateness';
 import type {Matter} from '../reports/formats/report-maker';
 import {listingMatter, unlessConfirmed} from '../reports/matters';
 

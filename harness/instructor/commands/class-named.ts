@@ -3,23 +3,22 @@
  *
  * Promises: one odd name stops no class. A folder is refused only if nothing in it is a submission,
  * or if it is a submission itself; the reason names the platform that its names remind of.
- * Read next: grader/intake/class-folder.ts; grade-setup.ts.
+ * Read next: intake/class-folder.ts; grade-setup.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
-import {listTestUploads, strayIn, submissionsIn} from '../grader/intake/class-folder';
-import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
-import type {Records} from '../grader/intake/platforms/platform';
 import {isNearCode} from '../../submission/intake/near-names';
-import type {Submission} from '../grader/intake/submission';
 import {LAB_FILES} from '../../submission/intake/taken';
-import {nameList} from '../people/name-list';
+import {nameList, naming} from '../people/name-list';
 import {dashesForgotten} from '../../cli/npm-options';
-import {naming} from '../people/who-is-who';
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
+import {listTestUploads, strayIn, submissionsIn} from '../intake/class-folder';
+import {downloadsIn, platformsAlike} from '../intake/downloads';
+import type {Records} from '../intake/platforms/platform';
+import type {Submission} from '../intake/submission';
 
 /** Folders of a student's skeleton. */
 const LAB_FOLDERS = new Set([...LAB_FILES].filter(file => file.includes('/'))

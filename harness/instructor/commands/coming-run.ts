@@ -6,10 +6,10 @@
  * Read next: download-doubts.ts; download-witness.ts.
  */
 import {computedOnce} from '../../system/computed-once';
+import {listOf, runLineOf} from '../grader/run-line';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member, RunLine} from '../journal/journal';
-import {listOf, runLineOf} from '../journal/run-line';
 import {People} from '../people/people';
 import type {Setup} from './grade-setup';
 

@@ -7,7 +7,7 @@
 import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {compactJournal} from '../journal/compact';
+import {compactJournal} from './compact-journal';
 import {CourseChange} from './course-reports';
 import {sizesInWords} from './grade-compact';
 

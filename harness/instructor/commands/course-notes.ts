@@ -3,23 +3,16 @@
  *
  * Read next: course-matters.ts; people/people.ts.
  */
-import {settledPoints, studentsOf} from '../points/grade';
-import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming, canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
-import {
-  findHiddenStudents, GIVE_WORKSHEET, hasMoodleName, listOwnerOptions,
-} from '../people/moodle-download';
+import {GIVE_WORKSHEET, hasMoodleName, listOwnerOptions} from '../people/moodle-download';
 import {areSamePeople} from '../people/declared-teams';
-import {nameList} from '../people/name-list';
+import {nameList, naming} from '../people/name-list';
 import type {Person} from '../people/register';
-import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
-import {naming, notesOnStudents} from '../people/who-is-who';
 import {isAnonymous} from '../reports/anonymous-view';
 import {isUnmatched, isWithdrawnWhole, NO_TERM} from '../reports/senders';
 import type {Matter} from '../reports/formats/report-maker';
@@ -30,6 +23,12 @@ import {
 import type {MatterItem} from '../reports/matters';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
+import {isArchive} from '../intake/open-file-tree';
+import {settledPoints, studentsOf} from '../model/grade';
+import {worthOf} from '../model/policy';
+import {studentLabel} from '../people/student-label';
+import {findHiddenStudents} from '../points/hidden-students';
+import {notesOnStudents} from '../points/policy-notes';
 import {findMatchMatters, notesOnSuggestions} from './match-matters';
 import {findNamesakeSenders} from './namesake-matters';
 

@@ -4,13 +4,6 @@
  * Promises: nothing is run or written. Files that these labs have seen before raise no doubt.
  * Read next: run-checks.ts, which stops the run.
  */
-import {belongsToLab} from '../grader/engine/lab-files';
-import {isAsGiven} from '../grader/engine/untouched';
-import {Refused, takenOrRefused} from '../grader/intake/submission';
-import type {Submission, Taken} from '../grader/intake/submission';
-import {lateRuleInWords} from '../points/late-rule';
-import {momentInWords} from '../points/lateness';
-import {dueDatesIn} from '../points/policy';
 import type {Member} from '../journal/journal';
 import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
@@ -18,9 +11,16 @@ import type {Person} from '../people/register';
 import {coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {counted} from '../../world/text-layout';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission, Taken} from '../intake/submission';
+import {lastMomentMs} from '../model/due-day';
+import {belongsToLab} from '../model/lab-files';
+import {lateRuleInWords} from '../model/late-rule';
+import {momentInWords} from '../model/lateness';
+import {dueDatesIn} from '../model/policy';
+import {isAsGiven} from '../model/untouched';
 import {foreseeRun} from './coming-run';
 import type {Setup} from './grade-setup';
-import {lastMomentMs} from '../points/due-day';
 
 /** One or two students may well be late, or hand in a lab that they have not begun. */
 const CLASS_MIN = 3;

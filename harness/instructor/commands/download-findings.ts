@@ -11,6 +11,7 @@ import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {kitDigest} from '../grader/kit-digest';
+import {labsWorthPoints} from '../grader/run-line';
 import type {ActLine} from '../journal/acts';
 import {NOT_IN_ROSTER} from '../journal/doubts';
 import type {DoubtLine, DownloadFinding} from '../journal/doubts';
@@ -18,7 +19,6 @@ import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
-import {labsWorthPoints} from '../journal/run-line';
 import {inTime} from '../journal/telling-runs';
 import {
   listWorksheetActs, listWorksheets, REPLACED_WORKSHEET, worksheetIn,

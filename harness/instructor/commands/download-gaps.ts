@@ -8,12 +8,12 @@ import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {LabAttempts} from '../grader/lacking-attempts';
 import type {HandIn} from '../journal/hand-ins';
+import type {Grade} from '../model/grade';
+import {oneLine} from '../model/plain-text';
+import {worthOf} from '../model/policy';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Grade} from '../points/grade';
-import {worthOf} from '../points/policy';
-import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   IN_TEXT, joinedMatter, listingMatter, listShown, summarizeItems, unlessConfirmed,

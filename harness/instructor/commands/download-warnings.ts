@@ -5,14 +5,14 @@
  */
 import {earlierRounds} from '../grader/earlier-attempts';
 import {chosenOf} from '../grader/grade-class';
-import {describeIgnoredWork} from '../grader/intake/misplaced-work';
-import {Refused, takenOrRefused} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
-import {openLooseUploads} from '../grader/intake/uploads';
 import {describeUnreadPushes} from '../grader/unread-pushes';
+import {describeIgnoredWork} from '../intake/misplaced-work';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
+import {openLooseUploads} from '../intake/uploads';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
-import {oneLine} from '../reports/formats/plain-text';
+import {oneLine} from '../model/plain-text';
 import type {Setup} from './grade-setup';
 
 export async function withDownloadWarnings(setup: Setup): Promise<Setup> {

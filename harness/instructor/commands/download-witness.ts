@@ -6,7 +6,7 @@
  * Read next: points/witnesses.ts; points/class-download.ts.
  */
 import type {ClassOptions} from '../grader/grade-class';
-import {stemOf} from '../grader/intake/open-file-tree';
+import {stemOf} from '../intake/open-file-tree';
 import type {Absence, ActLine} from '../journal/acts';
 import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';

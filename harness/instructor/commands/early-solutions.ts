@@ -16,8 +16,8 @@ import {huntedIn, isUnlocked, listUnhuntedLabs, neededFiles} from '../handout/ch
 import type {Choice, OwnedFile} from '../handout/choice';
 import {listHuntedFiles, nameLabs} from '../handout/recoverable-labs';
 import type {LastRelease} from '../handout/releases';
-import {DEFAULT_POLICY, worthOf} from '../points/policy';
-import type {Policy} from '../points/policy';
+import {DEFAULT_POLICY, worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
 
 /** An advised command differs from the refused one only in these words. */
 export interface AdvisedRelease {

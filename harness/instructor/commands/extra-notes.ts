@@ -3,27 +3,27 @@
  *
  * Promises: points that have counted never go without a word, and a file that has changed since the
  * policy was read is told.
- * Read next: exams/extra-points.ts; points/extra-results.ts.
+ * Read next: inputs/extra-points.ts; points/extra-results.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {EXTRAS} from '../points/extras';
-import type {Extra, ExtraKind} from '../points/extras';
-import {
-  namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
-} from '../exams/extra-points';
-import {ListMistake} from '../people/lists/list-mistake';
-import type {Policy, ExtraPolicy} from '../points/policy';
-import {withLines} from '../points/policy-file';
 import {adviseConfirming, canConfirm} from '../points/confirmations';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
-import {naming} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, IN_TEXT, joinedMatter, listingMatter, offerConfirmation,
 } from '../reports/matters';
 import {WrongUse} from '../../system/wrong-use';
+import {
+  namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
+} from '../inputs/extra-points';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {withLines} from '../inputs/policy-file';
+import {EXTRAS} from '../model/extras';
+import type {Extra, ExtraKind} from '../model/extras';
+import type {Policy, ExtraPolicy} from '../model/policy';
+import {naming} from '../people/name-list';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
 export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {

@@ -3,19 +3,19 @@
  *
  * The search for leaks cannot see such work, because it is no piece of the reference.
  * Promises: comments and layout may change freely. Code that students have already stops nothing.
- * Read next: grader/engine/untouched.ts, which knows the given code.
+ * Read next: model/untouched.ts, which knows the given code.
  */
 import {listTodos} from '../../host/parsed-source';
 import {readKitFile} from '../../parts/kit-files';
 import {warmUp} from '../../scenario/labs';
 import type {LabFile} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
-import {codeDigest, isAsGiven} from '../grader/engine/untouched';
 import type {Choice} from '../handout/choice';
 import type {CopyFiles} from '../handout/copy-files';
+import {codeDigest, isAsGiven} from '../model/untouched';
 import {nameList} from '../people/name-list';
 
-const DIGESTS_BY_FILE = require('../grader/engine/given-files.json') as object;
+const DIGESTS_BY_FILE = require('../model/given-files.json') as object;
 
 /** @param released the files of the last release. @throws WrongUse */
 export function refuseFilledSkeleton(choice: Choice, released: CopyFiles = new Map()): void {

@@ -7,13 +7,14 @@
  */
 import {WrongUse} from '../../system/wrong-use';
 import type {CourseFolder} from '../course-folder/course';
+import {listOf} from '../grader/run-line';
 import type {PeopleLine} from '../journal/journal';
-import {listOf} from '../journal/run-line';
 import {
   hasNewWorksheet, hasReplacedWorksheet, listWorksheets, REPLACED_WORKSHEET,
 } from '../journal/worksheets';
-import {findHiddenStudents, hasMoodleName} from '../people/moodle-download';
+import {hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
+import {findHiddenStudents} from '../points/hidden-students';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {readGradebook} from '../reports/formats/gradebook-table';
 import {makeWorksheetAct} from '../reports/formats/moodle-record';

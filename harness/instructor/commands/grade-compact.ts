@@ -5,12 +5,12 @@
  * Read next: journal/compact.ts.
  */
 import path from 'node:path';
-import {compactJournal} from '../journal/compact';
-import type {Compacted} from '../journal/compact';
-import {CannotMerge, journalFilesOf} from '../journal/merge';
 import {FolderInUse} from '../../system/folder-lock';
 import {leave, print} from '../../cli/leave';
 import {WrongUse} from '../../system/wrong-use';
+import {CannotMerge, journalFilesOf} from '../upkeep/merge';
+import {compactJournal} from './compact-journal';
+import type {Compacted} from './compact-journal';
 
 export async function gradeCompactCommand(folders: readonly string[]): Promise<void> {
   try {

@@ -3,18 +3,18 @@
  *
  * Promises: no student code runs and nothing is written; a line for each submission, and what a
  * person has to look at behind them.
- * Read next: grade-setup.ts, which finds out who is who; grader/intake/submission.ts.
+ * Read next: grade-setup.ts, which finds out who is who; intake/submission.ts.
  */
-import {studentsOf} from '../points/grade';
-import {Refused, takenOrRefused} from '../grader/intake/submission';
-import type {Submission, Taken} from '../grader/intake/submission';
-import {momentInWords} from '../points/lateness';
 import {isGradedAlready} from '../grader/graded-already';
-import {labsWorthPoints} from '../journal/run-line';
-import {shareOf} from '../grader/shards';
 import {listLanguages} from '../../programs/languages';
 import {tidy} from '../../report/look';
 import {alignColumns, counted, cut} from '../../world/text-layout';
+import {labsWorthPoints} from '../grader/run-line';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission, Taken} from '../intake/submission';
+import {shareOf} from '../journal/shards';
+import {studentsOf} from '../model/grade';
+import {momentInWords} from '../model/lateness';
 import type {Setup} from './grade-setup';
 import {nameList} from '../people/name-list';
 

@@ -4,12 +4,10 @@
  * Promises: exit 1 when shards or submissions are missing, so that no script takes a part for the
  * whole; 2 when the results do not belong together, and then nothing has changed. What was merged
  * is in the one journal of the results before any report is written.
- * Read next: journal/merge.ts; journal/one-journal.ts.
+ * Read next: upkeep/merge.ts; upkeep/one-journal.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {studentsOf} from '../points/grade';
-import {addAbsentMembers} from '../people/absent-members';
 import {newAct} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
@@ -20,12 +18,8 @@ import type {JournalLine, RunLine} from '../journal/journal';
 import {copyKeptFiles, keptFolderWithin, readNamedChecksums} from '../journal/kept-files';
 import {renewedPolicy, settleBy} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
-import {journalFilesOf, merge} from '../journal/merge';
-import type {Merged} from '../journal/merge';
-import {gatherInto} from '../journal/one-journal';
 import {acceptFileTimes} from '../points/file-times';
 import {pointsByStudent} from '../points/point-changes';
-import {linesOfRoster} from '../people/roster-correction';
 import {tidy} from '../../report/look';
 import {turnsRuleOn} from '../../scenario/default-rules';
 import {counted} from '../../world/text-layout';
@@ -39,9 +33,16 @@ import {mergedScope, movesSince} from './moved-elsewhere';
 import type {TimeFlags} from './required-times';
 import {notesOnRules} from './rules-matters';
 import {leave, print} from '../../cli/leave';
-import {naming, notesOnStudents} from '../people/who-is-who';
 import {copyFindings} from '../reports/findings';
 import {WrongUse} from '../../system/wrong-use';
+import {linesOfRoster} from '../grader/roster-correction';
+import {studentsOf} from '../model/grade';
+import {naming} from '../people/name-list';
+import {notesOnStudents} from '../points/policy-notes';
+import {addAbsentMembers} from '../upkeep/absent-members';
+import {journalFilesOf, merge} from '../upkeep/merge';
+import type {Merged} from '../upkeep/merge';
+import {gatherInto} from '../upkeep/one-journal';
 import {adviseOnFailure} from './unfinished-acts';
 
 export interface MergeCommandOptions extends ReportingOptions, TimeFlags {

@@ -10,15 +10,12 @@
  */
 import fs from 'node:fs';
 import {startLimit} from '../../host/awake-clock';
-import type {Grade} from '../points/grade';
 import type {OneReport} from '../reports/formats/formats';
-import {oneLine, withoutCommands} from '../reports/formats/plain-text';
 import {listMissingFileSentences} from '../reports/missing-file-words';
 import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
 import {NeedsOtherNode} from '../grader/engine/gap-watch';
 import {ControlFailed, explainToStudent} from '../grader/control-result';
-import {isPushed} from '../grader/intake/submission';
 import {gradeSubmission} from '../grader/one-submission';
 import {howToRunPrograms, NoDeno, sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
@@ -32,6 +29,9 @@ import {writeWhole} from '../reports/whole-files';
 import {setUpOne} from './grade-one-setup';
 import type {GradeOneOptions, OneSetup} from './grade-one-setup';
 import {leave} from '../../cli/leave';
+import {isPushed} from '../intake/submission';
+import type {Grade} from '../model/grade';
+import {oneLine, withoutCommands} from '../model/plain-text';
 
 /** The languages are tried while the submission's sandbox has slot 0. */
 const TRIAL_SLOT = 1;

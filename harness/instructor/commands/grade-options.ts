@@ -6,10 +6,6 @@
  */
 import path from 'node:path';
 import {coursePaths, findCourseFolder} from '../course-folder/course';
-import {minutesIn, momentWith, offsetMs} from '../points/calendar';
-import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
-import type {Policy} from '../points/policy';
-import {COURSE_FILE, readPolicy, readRules} from '../points/policy-file';
 import {policyInFolder} from '../journal/graded-rules';
 import {editedPolicy, lastPolicyIn} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
@@ -21,6 +17,10 @@ import {fittingPattern} from './class-named';
 import {refuseLostPoints} from './extra-notes';
 import {POLICY_PAGE} from './policy-page';
 import {WrongUse} from '../../system/wrong-use';
+import {COURSE_FILE, readPolicy, readRules} from '../inputs/policy-file';
+import {minutesIn, momentWith, offsetMs} from '../model/calendar';
+import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
 
 /** To be said where nobody has set a secret. */
 export const OPEN_SEEDS = 'Anybody who has the kit can work out the hidden seeds: set ' +

@@ -4,13 +4,13 @@
  * Read next: grade.ts.
  */
 import {print} from '../../cli/leave';
-import type {Grade, SandboxReport} from '../points/grade';
-import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {sandboxLines} from '../grader/sandbox-tier';
 import {troubleOf} from '../reports/remarks';
 import {tidy} from '../../report/look';
 import type {Look} from '../../report/look';
 import {progress} from '../../system/progress';
+import type {Grade, SandboxReport} from '../model/grade';
+import type {RunStart, RunWatcher} from '../model/run-watcher';
 
 const BAR_WIDTH = 24;
 

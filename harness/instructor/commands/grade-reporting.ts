@@ -5,10 +5,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {EXTRAS} from '../points/extras';
 import {checkCanvas} from '../reports/formats/canvas';
 import {checkMoodle} from '../reports/formats/moodle';
-import {readGivenFile} from '../people/lists/given-file';
 import {UnusableFile} from '../reports/formats/report-maker';
 import type {
   CanvasColumn, CanvasGradebook, GradePart, MoodleWorksheet, ReportContext, ReportMaker,
@@ -16,7 +14,6 @@ import type {
 import type {ClassGrades} from '../points/class-grades';
 import type {RecordGiven} from '../journal/given';
 import {keptFolderWithin, readKeptFiles} from '../journal/kept-files';
-import {CannotMerge, merge} from '../journal/merge';
 import {ALWAYS, REPORT_MAKERS} from '../reports/reports';
 import {chooseLook} from '../../report/look';
 import type {Look} from '../../report/look';
@@ -24,6 +21,9 @@ import {wholeLab} from './grade-options';
 import {checkResultsFolder} from './results-folder';
 import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {EXTRAS} from '../model/extras';
+import {CannotMerge, merge} from '../upkeep/merge';
 
 export interface ReportingOptions {
   readonly out: string;

@@ -6,10 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {studentsOf} from '../points/grade';
 import {defaultJobs, JOBS_MAX} from '../grader/default-jobs';
-import {isCalled, readWithRecords} from '../grader/intake/class-folder';
-import type {Submission} from '../grader/intake/submission';
 import {
   isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder,
 } from '../grader/make-samples';
@@ -25,8 +22,6 @@ import {journalFile, journalsIn} from '../journal/journal';
 import {readActLines} from '../journal/journal-lines';
 import {isSampleRun} from '../journal/sample-runs';
 import {hasReplacedWorksheet, REPLACED_WORKSHEET} from '../journal/worksheets';
-import {worthOf} from '../points/policy';
-import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
 import {gatherRecords} from '../people/recorded-names';
 import {withoutStaff} from '../people/staff-uploads';
@@ -35,25 +30,31 @@ import type {Sources, WhoIsWho} from '../people/who-is-who';
 import type {Lab} from '../../scenario/labs';
 import type {Member} from '../journal/journal';
 import type {ClassOptions} from '../grader/grade-class';
-import {parseShard, shardFrom} from '../grader/shards';
 import {tidy} from '../../report/look';
 import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
 import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
 import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
-import {nameList} from '../people/name-list';
+import {nameList, naming} from '../people/name-list';
 import {definedFields} from '../../host/json';
 import {wholeNumber} from '../../cli/options';
-import {notesOnDateOrder} from '../people/lists/date-order';
-import {
-  namedAs, naming, notesOnCopies, notesOnLostSettings, notesOnStudents, notesOnTimes, whoIsWho,
-  withOwnNames, withWorksheet,
-} from '../people/who-is-who';
+import {notesOnCopies, whoIsWho} from '../people/who-is-who';
 import type {TimeFlags} from './required-times';
 import {refuseResultsInClass} from './results-folder';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
+import {notesOnDateOrder} from '../inputs/lists/date-order';
+import {isCalled, readWithRecords} from '../intake/class-folder';
+import type {Submission} from '../intake/submission';
+import {parseShard, shardFrom} from '../journal/shards';
+import {studentsOf} from '../model/grade';
+import {worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
+import {
+  namedAs, notesOnLostSettings, notesOnStudents, notesOnTimes, withOwnNames,
+} from '../points/policy-notes';
+import {withWorksheet} from '../reports/formats/moodle-times';
 
 /** Such a note says how the download was read, or tells what the reports show anyway. */
 const MERE_INFORMATION =

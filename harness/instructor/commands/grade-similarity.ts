@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {groupedBy} from '../../system/grouped-by';
-import {labsWorthPoints} from '../journal/run-line';
+import {labsWorthPoints} from '../grader/run-line';
 import type {People} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {Findings} from '../reports/findings';

@@ -1,7 +1,7 @@
 /**
  * `flotilla grade history`, `grade undo` and `grade forget`, for a folder of results.
  *
- * Read next: journal/undo.ts; journal/forget.ts; course-undo.ts, which uses the same bodies.
+ * Read next: upkeep/undo.ts; upkeep/forget.ts; course-undo.ts, which uses the same bodies.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,8 +12,6 @@ import type {ActLine} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {findStudent} from '../people/find-student';
-import {forgetInResults, readmitInResults} from '../journal/forget';
-import {widenPeople} from '../journal/former-students';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {SoughtStudent} from '../people/forgotten-student';
 import {journalFile} from '../journal/journal';
@@ -22,12 +20,14 @@ import {pointsByStudent} from '../points/point-changes';
 import {forgetFindings} from '../reports/findings';
 import {MEMORY_FILE} from '../reports/report-files';
 import {clearReports, removeTraces} from '../reports/reports';
-import {historyIn, undoAct} from '../journal/undo';
 import {notesOnUndo} from '../marking/mark-notes';
 import {tidy} from '../../report/look';
 import {decodeSavedText} from '../../system/saved-text';
 import {WrongUse} from '../../system/wrong-use';
 import {escapeControls} from '../../world/text-layout';
+import {forgetInResults, readmitInResults} from '../upkeep/forget';
+import {widenPeople} from '../upkeep/former-students';
+import {historyIn, undoAct} from '../upkeep/undo';
 import {actInWords, historyLines} from './act-words';
 import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';

@@ -15,7 +15,6 @@ import {makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
-import {labsWorthPoints} from '../journal/run-line';
 import type {ClassGrades} from '../points/class-grades';
 import {RunningPage, watchedBy} from '../reports/running-page';
 import {counted} from '../../world/text-layout';
@@ -41,6 +40,7 @@ import {exitOnSignals, STOP_SIGNALS} from '../../system/exit-on-signals.js';
 import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
 import {WrongUse} from '../../system/wrong-use';
+import {labsWorthPoints} from '../grader/run-line';
 import {adviseOnFailure} from './unfinished-acts';
 import {withDownloadWarnings} from './download-warnings';
 

@@ -6,9 +6,9 @@
  * Read next: course-reports.ts; reports/formats/upload.ts.
  */
 import {findAskedLabs} from '../journal/given';
+import {columnsOfClass} from '../model/extras';
 import type {ClassGrades} from '../points/class-grades';
 import {isSettled, toItem} from '../points/confirmations';
-import {columnsOfClass} from '../points/extras';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';

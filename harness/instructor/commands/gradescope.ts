@@ -5,8 +5,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {hasOpenSeeds, worthOf} from '../points/policy';
-import {COURSE_FILE} from '../points/policy-file';
 import {autograderZip} from '../reports/formats/gradescope/autograder-zip';
 import {nameExtras, narrowToLabs} from '../reports/formats/gradescope/settings';
 import type {AssignmentPolicy} from '../reports/formats/gradescope/settings';
@@ -21,6 +19,8 @@ import {wholeNumber} from '../../cli/options';
 import type {ConfinementFlags} from './sandbox-options';
 import {refuseInputAsOutput} from '../../system/others-files';
 import {WrongUse} from '../../system/wrong-use';
+import {COURSE_FILE} from '../inputs/policy-file';
+import {hasOpenSeeds, worthOf} from '../model/policy';
 
 /** Gradescope lets an instructor raise its limit to this. */
 const MINUTES_MOST = 40;

@@ -6,15 +6,15 @@
  */
 import path from 'node:path';
 import {countOf} from '../../report/markup';
+import {findRepeatedNames, JsonMistake} from '../inputs/json-text';
+import {readGivenFile, UnreadableFile} from '../inputs/lists/given-file';
 import {isFromAdjust, namedStudents} from '../journal/acts';
-import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
+import {momentInWords} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
 import {findDoubtfulTimes} from '../points/doubtful-times';
 import type {DoubtfulTime} from '../points/doubtful-times';
-import {findRepeatedNames, JsonMistake} from '../points/json-text';
 import {findLateInputs} from '../points/late-inputs';
-import {momentInWords} from '../points/lateness';
 import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';

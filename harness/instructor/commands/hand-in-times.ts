@@ -8,13 +8,13 @@ import {stringify} from 'csv-stringify/sync';
 import {allLabs} from '../../scenario/labs';
 import {isFolder} from '../../system/held-files.js';
 import {WrongUse} from '../../system/wrong-use';
-import {labFilesOf} from '../grader/engine/lab-files';
-import {isAsGiven} from '../grader/engine/untouched';
-import {submissionsIn} from '../grader/intake/class-folder';
-import {Refused, takenOrRefused} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
 import {readPushes} from '../grader/push-history';
+import {submissionsIn} from '../intake/class-folder';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 import {labInputsKey} from '../journal/lab-inputs';
+import {labFilesOf} from '../model/lab-files';
+import {isAsGiven} from '../model/untouched';
 import {nameList} from '../people/name-list';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 

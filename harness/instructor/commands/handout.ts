@@ -15,7 +15,6 @@ import type {CourseText} from '../handout/lost-text';
 import {nextRelease} from '../handout/next-release';
 import {isSearched} from '../../scenario/labs';
 import {courseFrom} from '../points/course-labs';
-import type {Policy} from '../points/policy';
 import {tryLanguages} from '../grader/sandbox/language-trial';
 import {NotProved, prove} from '../handout/proof';
 import {describeRecoverable, nameLabs} from '../handout/recoverable-labs';
@@ -37,6 +36,7 @@ import {leave, print} from '../../cli/leave';
 import {swallowed} from '../../cli/options';
 import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
+import type {Policy} from '../model/policy';
 
 export interface HandoutOptions {
   readonly out?: string;

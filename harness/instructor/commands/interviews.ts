@@ -4,12 +4,12 @@
  * Read next: exams/ask-class.ts.
  */
 import crypto from 'node:crypto';
-import type {Grade} from '../points/grade';
 import {askClass} from '../exams/ask-class';
-import type {AskedAbout} from '../exams/ask-submission';
 import {planRun} from '../grader/sandbox-plan';
-import {DEFAULT_POLICY} from '../points/policy';
-import type {Policy} from '../points/policy';
+import type {AskedAbout} from '../model/asked-about';
+import type {Grade} from '../model/grade';
+import {DEFAULT_POLICY} from '../model/policy';
+import type {Policy} from '../model/policy';
 import type {Setup} from './grade-setup';
 
 /** Two minutes with a student are enough for them. */

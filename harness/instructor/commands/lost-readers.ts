@@ -4,10 +4,10 @@
  * Read next: course-regrade.ts; points/staff-comments.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {Grade, StaffComment} from '../points/grade';
+import type {Grade, StaffComment} from '../model/grade';
+import {oneLine} from '../model/plain-text';
+import {findMistakes} from '../points/own-mistakes';
 import {mayShowComment} from '../reports/feedback';
-import {oneLine} from '../reports/formats/plain-text';
-import {findMistakes} from '../reports/mistakes';
 import {gradeLabel} from './replay-choice';
 import {sendersInWords} from '../reports/senders';
 

@@ -10,18 +10,18 @@
 import {MISSING_FILE} from '../../scenario/fault-watch';
 import {roundPoints} from '../../scenario/points';
 import {groupedBy} from '../../system/grouped-by';
+import {sumOf} from '../model/grade';
+import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import {sumOf} from '../points/grade';
-import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import {findMarkedLabs} from '../points/marked-by-hand';
+import {notLoaded} from '../points/not-loaded';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asHarmless, findTeam, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {describeMissingFiles} from '../reports/missing-file-words';
-import {notLoaded} from '../reports/not-loaded';
 
 const KIND = 'low score';
 const ADVICE = 'One small slip can cost that much, so read the code';

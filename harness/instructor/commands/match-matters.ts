@@ -5,10 +5,10 @@
  */
 import type {TeamPart} from '../people/declared-teams';
 import {listOwnerOptions} from '../people/moodle-download';
-import {naming} from '../people/who-is-who';
+import {naming} from '../people/name-list';
+import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen} from '../points/confirmations';
-import {studentLabel} from '../points/point-changes';
 import {
   describeFormerDoubt, isMatched, listOwnerItems, listStandingParts, listUnsureMatches,
 } from '../points/unsure-matches';

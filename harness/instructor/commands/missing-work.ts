@@ -13,19 +13,19 @@ import {listReleases} from '../handout/releases';
 import type {ActLine} from '../journal/acts';
 import {listWorksheets, saysNoSubmission, saysReopened} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
+import {lastMomentMs} from '../model/due-day';
+import {oneLine} from '../model/plain-text';
+import {dueDatesIn, worthOf} from '../model/policy';
 import {nameList} from '../people/name-list';
 import type {Standing} from '../people/standings';
 import type {Person} from '../people/register';
+import {studentLabel} from '../people/student-label';
 import {handedIn} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable} from '../points/confirmations';
-import {lastMomentMs} from '../points/due-day';
 import {findMoodleEntries} from '../points/moodle-dates';
-import {studentLabel} from '../points/point-changes';
-import {dueDatesIn, worthOf} from '../points/policy';
 import {findTimedStudents, MISSING_WORK, Witnesses} from '../points/witnesses';
-import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   asRepeated, confirmableMatter, IN_TEXT, offerConfirmation, summarizeItems,

@@ -12,9 +12,9 @@ import {nameList} from '../people/name-list';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {StudentIndex} from '../people/student-index';
+import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM, makeCode} from '../points/confirmations';
-import {studentLabel} from '../points/point-changes';
 import {listOwnerItems, listStandingParts} from '../points/unsure-matches';
 import type {Matter} from '../reports/formats/report-maker';
 import {

@@ -6,11 +6,11 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import type {HandIn} from '../journal/hand-ins';
+import {settledPoints} from '../model/grade';
 import type {Person} from '../people/register';
+import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
-import {settledPoints} from '../points/grade';
-import {studentLabel} from '../points/point-changes';
 import type {Grant} from '../points/reach';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';

@@ -6,11 +6,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {EXTRAS} from '../points/extras';
-import type {ExtraKind} from '../points/extras';
 import {isCountedList, POINTS_FILE} from '../exams/counted-points';
 import {keyFilesIn} from '../exams/exam-files';
 import {WrongUse} from '../../system/wrong-use';
+import {EXTRAS} from '../model/extras';
+import type {ExtraKind} from '../model/extras';
 
 const NOUNS: Readonly<Record<ExtraKind, string>> = {quiz: 'an exam', hunt: 'a hunt'};
 

@@ -3,17 +3,17 @@
  *
  * An export has only the files of the active submission, so the kit cannot grade the other one.
  * Promises: no points change, because student code may have written the scores of an export.
- * Read next: people/lists/platform-export.ts, which reads the scores.
+ * Read next: people/rosters/platform-export.ts, which reads the scores.
  */
 import type {HandIn} from '../journal/hand-ins';
-import {hoursLate} from '../points/calendar';
+import {hoursLate} from '../model/calendar';
+import {deadlineFor} from '../model/due-day';
+import {roundPoints} from '../model/grade';
+import type {Grade} from '../model/grade';
+import {courseMoment, labClock} from '../model/lateness';
+import type {Policy} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
-import {deadlineFor} from '../points/due-day';
-import {roundPoints} from '../points/grade';
-import type {Grade} from '../points/grade';
-import {courseMoment, labClock} from '../points/lateness';
-import type {Policy} from '../points/policy';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';

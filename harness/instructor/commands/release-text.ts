@@ -11,8 +11,7 @@ import type {CourseText, TextChange} from '../handout/lost-text';
 import {PAGES_FOLDER} from '../handout/own-pages';
 import type {CheckedPages} from '../handout/own-pages';
 import type {LastRelease} from '../handout/releases';
-import {nameList} from '../people/name-list';
-import {naming} from '../people/who-is-who';
+import {nameList, naming} from '../people/name-list';
 
 interface TextCheck {
   readonly course: CourseText | undefined;

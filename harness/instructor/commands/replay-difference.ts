@@ -6,9 +6,9 @@
 import type {Verdict} from '../../scenario/outcome';
 import {replaysExactly} from '../../scenario/token';
 import type {Task} from '../grader/engine/tasks';
-import {sandboxKey} from '../grader/sandbox/sandbox-identity';
-import type {SandboxIdentity} from '../grader/sandbox/sandbox-identity';
-import type {Cause, ScenarioGrade} from '../points/grade';
+import type {Cause, ScenarioGrade} from '../model/grade';
+import {sandboxKey} from '../model/sandbox-identity';
+import type {SandboxIdentity} from '../model/sandbox-identity';
 import type {ReplayChoice} from './replay-choice';
 
 export interface ReplayResult {

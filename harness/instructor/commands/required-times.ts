@@ -7,11 +7,11 @@
  */
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
-import type {Submission} from '../grader/intake/submission';
-import {submissionsWithoutTime} from '../people/who-is-who';
-import {lateRuleInWords} from '../points/late-rule';
-import {worthOf} from '../points/policy';
-import type {Policy} from '../points/policy';
+import type {Submission} from '../intake/submission';
+import {lateRuleInWords} from '../model/late-rule';
+import {worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
+import {submissionsWithoutTime} from '../points/policy-notes';
 
 export interface TimeFlags {
   readonly fileTimes?: boolean;

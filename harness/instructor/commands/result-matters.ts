@@ -5,12 +5,12 @@
  * Read next: course-matters.ts; upload-advice.ts, which makes the last line of them.
  */
 import {groupedBy} from '../../system/grouped-by';
+import {coveredTime} from '../model/lateness';
 import {hasMoodleDownload} from '../people/moodle-download';
 import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
-import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {

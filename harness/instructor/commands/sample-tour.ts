@@ -9,9 +9,9 @@ import {manualPage} from '../../cli/manual-page';
 import {DEFAULT_CAP} from '../../scenario/points';
 import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
-import {roundPoints, sumOf} from '../points/grade';
-import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {alignColumns, wrap} from '../../world/text-layout';
+import {roundPoints, sumOf} from '../model/grade';
+import type {Grade, LabGrade, SandboxReport} from '../model/grade';
 import {troubleOf} from '../reports/remarks';
 import type {ProgressWords} from './grade-progress';
 

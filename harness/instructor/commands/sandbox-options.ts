@@ -7,7 +7,7 @@
 import type {Command} from 'commander';
 import {wholeNumber} from '../../cli/options';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
-import type {SandboxReport} from '../points/grade';
+import type {SandboxReport} from '../model/grade';
 
 export interface ConfinementFlags {
   readonly allowUnconfined?: boolean;

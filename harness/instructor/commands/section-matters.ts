@@ -5,8 +5,8 @@
  * Read next: points/due-dates.ts.
  */
 import type {CourseFolder} from '../course-folder/course';
+import {rosterColumn} from '../inputs/lists/titles';
 import {isInSection, listTutorGroupsOf} from '../people/listed-sections';
-import {rosterColumn} from '../people/lists/titles';
 import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../people/section-cells';
 import type {ClassGrades} from '../points/class-grades';
 import type {Matter} from '../reports/formats/report-maker';

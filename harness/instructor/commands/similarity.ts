@@ -8,7 +8,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {openDownload, withScratchFolder} from '../course-folder/download';
-import {submissionsIn} from '../grader/intake/class-folder';
 import {similarityReport} from '../similarity/report';
 import type {SimilarityOptions, SimilarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
@@ -16,6 +15,7 @@ import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {refuseInputAsOutput} from '../../system/others-files';
 import {WrongUse} from '../../system/wrong-use';
+import {submissionsIn} from '../intake/class-folder';
 import {submissionsNamed} from './class-named';
 import {fileNamesAsked} from './grade-options';
 

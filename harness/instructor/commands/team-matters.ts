@@ -10,17 +10,17 @@ import type {CourseFolder} from '../course-folder/course';
 import {readTeamRanges} from '../course-folder/course-teams';
 import {findUnseenOwnerChanges, summarizeOwnerChanges} from '../course-folder/team-edits';
 import type {OwnerChange} from '../course-folder/team-edits';
+import type {Grade} from '../model/grade';
+import {oneLine} from '../model/plain-text';
 import {areSamePeople} from '../people/declared-teams';
 import type {TeamPart} from '../people/declared-teams';
 import {hasMoodleName} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
+import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Grade} from '../points/grade';
-import {studentLabel} from '../points/point-changes';
-import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {
   describeHandIn, IN_TEXT, listingMatter, unlessConfirmed,

@@ -4,10 +4,10 @@
  * Read next: points/undated-work.ts; result-matters.ts, which collects all matters.
  */
 import {groupedBy} from '../../system/grouped-by';
+import {coveredTime} from '../model/lateness';
 import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
-import {coveredTime} from '../points/lateness';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter} from '../reports/matters';
 

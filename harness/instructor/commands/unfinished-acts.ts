@@ -12,11 +12,11 @@ import path from 'node:path';
 import {print} from '../../cli/leave';
 import {newActId} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
-import {historyIn} from '../journal/undo';
-import type {HistoryEntry} from '../journal/undo';
 import {removeNow} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
 import {escapeControls} from '../../world/text-layout';
+import {historyIn} from '../upkeep/undo';
+import type {HistoryEntry} from '../upkeep/undo';
 import {actInWords} from './act-words';
 
 interface Steps {

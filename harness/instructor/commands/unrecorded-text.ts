@@ -5,8 +5,8 @@
  * Read next: course-adjust.ts.
  */
 import {namingColumns} from '../course-folder/class-list';
-import type {Table} from '../people/lists/table';
-import {ROSTER_TITLES} from '../people/lists/titles';
+import type {Table} from '../inputs/lists/table';
+import {ROSTER_TITLES} from '../inputs/lists/titles';
 
 interface ReadColumns {
   readonly points: number;

@@ -5,7 +5,6 @@
  * Read next: handout/release-changes.ts, which words the changes.
  */
 import {courseFrom} from '../points/course-labs';
-import type {Policy} from '../points/policy';
 import {publicCourseTests} from '../handout/course-test-files';
 import {changedFiles, changesOfLab, changesOfText} from '../handout/release-changes';
 import {digestPages} from '../handout/page-sources';
@@ -14,6 +13,7 @@ import {listReleases, readCopyRecord, readOutline, readReleasedRecord} from '../
 import {kitBuild} from '../../parts/build';
 import type {Versions} from '../../programs/versions';
 import {allLabs} from '../../scenario/labs';
+import type {Policy} from '../model/policy';
 
 export function releasedVersions(copyFolder: string): Versions {
   const {course = {}} = readReleasedRecord(copyFolder);

@@ -9,9 +9,9 @@
 import {counted} from '../../world/text-layout';
 import {findAskedLabs} from '../journal/given';
 import {listWorksheets} from '../journal/worksheets';
+import {lateRuleFrom} from '../model/late-rule';
+import {coveredTime} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
-import {lateRuleFrom} from '../points/late-rule';
-import {coveredTime} from '../points/lateness';
 import {lacksColumn} from '../reports/formats/moodle-import';
 import {REOPENED_ROW} from '../reports/formats/moodle-states';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';

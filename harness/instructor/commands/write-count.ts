@@ -4,10 +4,10 @@
  * Read next: exams/counted-points.ts.
  */
 import path from 'node:path';
-import {EXTRAS} from '../points/extras';
-import type {ExtraKind} from '../points/extras';
 import {listWithCount, POINTS_FILE} from '../exams/counted-points';
 import type {CountedPoints} from '../exams/counted-points';
+import {EXTRAS} from '../model/extras';
+import type {ExtraKind} from '../model/extras';
 import {writeWhole} from '../reports/whole-files';
 
 /** @param out the folder as the instructor has named it. @throws ListMistake, CannotWrite */

@@ -2,7 +2,7 @@
  * Lists the students who have only handed in the files of other labs.
  *
  * Promises: no points change. A student who also has an upload with the lab's files is not listed.
- * Read next: grader/other-labs.ts; guess-matters.ts, which collects these.
+ * Read next: model/other-labs.ts; guess-matters.ts, which collects these.
  */
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';

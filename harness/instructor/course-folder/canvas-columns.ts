@@ -4,11 +4,11 @@
  * Promises: a lab gets a column only if no other one could be meant.
  * Read next: reports/formats/canvas.ts, which fills them in.
  */
-import type {Table} from '../people/lists/table';
-import {titleKey} from '../people/lists/titles';
 import {assignmentsIn, columnsCalled} from '../reports/formats/canvas';
 import type {Assignment} from '../reports/formats/canvas';
 import type {Lab} from '../../scenario/labs';
+import type {Table} from '../inputs/lists/table';
+import {titleKey} from '../inputs/lists/titles';
 
 export interface LabColumn {
   /** Undefined if there is none, or if it is in doubt. */

@@ -6,19 +6,19 @@
  * Read next: course-journal.ts, which records the list; people/class-lookup.ts.
  */
 import path from 'node:path';
-import type {Student} from '../points/grade';
-import {readGivenFile} from '../people/lists/given-file';
-import {ListMistake} from '../people/lists/list-mistake';
-import {withSections} from '../people/lists/roster';
-import {canvasNumber, EQUAL_IDS_ADVICE, isNumericId} from '../people/lists/saved-ids';
-import {describeSplitIds} from '../people/lists/split-numbers';
-import {Table} from '../people/lists/table';
-import {ROSTER_TITLES, rosterColumn, titleKey} from '../people/lists/titles';
-import {haveNoNameInCommon, plainKey} from '../reports/formats/name-keys';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {canvasNumber, EQUAL_IDS_ADVICE, isNumericId} from '../inputs/lists/saved-ids';
+import {describeSplitIds} from '../inputs/lists/split-numbers';
+import {Table} from '../inputs/lists/table';
+import {ROSTER_TITLES, rosterColumn, titleKey} from '../inputs/lists/titles';
 import {notesOnSharedAddresses} from '../people/contradictions';
 import {mayHaveSameName} from '../people/id-history';
 import {isAddress, PLACEHOLDER} from '../people/identity-keys';
 import type {Member} from '../journal/journal';
+import type {Student} from '../model/grade';
+import {haveNoNameInCommon, plainKey} from '../model/name-keys';
+import {withSections} from '../people/rosters/roster';
 import {
   applyExportColumns, isStaffRow, readExportedSections, RecordedClass,
 } from './export-columns';

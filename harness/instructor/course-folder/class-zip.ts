@@ -7,13 +7,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {isLitter} from '../grader/intake/class-folder';
-import type {CourseClock} from '../points/course-clock';
 import {Refused} from '../../submission/intake/refused';
 import {zipEntries} from '../../submission/intake/zip-entries';
 import type {ZipEntry} from '../../submission/intake/zip-entries';
 import {BytesOnDisk} from '../../system/bytes-on-disk';
 import {WrongUse} from '../../system/wrong-use';
+import {isLitter} from '../intake/class-folder';
+import type {CourseClock} from '../model/course-clock';
 
 export type {ZipEntry};
 

@@ -8,13 +8,11 @@
  */
 import fs from 'node:fs';
 import {isDeepStrictEqual} from 'node:util';
-import {hasDigest, runDigestOf} from '../points/policy';
 import {namedStudents} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {RUBRIC} from '../points/entries';
-import type {Grade} from '../points/grade';
 import type {Person} from '../people/register';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {RulesChange} from '../journal/former-rules';
@@ -25,10 +23,12 @@ import type {JournalLine, PeopleLine, RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
-import {listUpgrades} from '../journal/upgrade';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import {WrongUse} from '../../system/wrong-use';
+import type {Grade} from '../model/grade';
+import {hasDigest, runDigestOf} from '../model/policy';
+import {listUpgrades} from '../points/former-confirms';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
 import {findRulesChange, recordedRulesChange} from './rules-change';

@@ -2,21 +2,21 @@
  * Finds a course folder and reads its course.json.
  *
  * Promises: the file is read and checked on every call, so an edit counts at once.
- * Read next: new-course.ts, which makes such a folder; points/course-settings.schema.json.
+ * Read next: new-course.ts, which makes such a folder; inputs/course-settings.schema.json.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {realFolder} from '../../host/folders.js';
 import {policyInFolder} from '../journal/graded-rules';
 import {journalFile} from '../journal/journal';
-import {readJson} from '../points/json-text';
-import type {Policy} from '../points/policy';
-import {COURSE_FILE, readPolicy} from '../points/policy-file';
 import {stampFile} from '../reports/input-digests';
 import {allLabs} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
+import {readJson} from '../inputs/json-text';
+import {COURSE_FILE, readPolicy} from '../inputs/policy-file';
+import type {Policy} from '../model/policy';
 import {readStudentsFile} from './class-list';
 import type {ClassList} from './class-list';
 import {listTeamFiles, readTeamRanges, withTeams} from './course-teams';

@@ -2,18 +2,12 @@
  * Turns a download into a folder of submissions. It may be a folder, a zip or a lone file.
  *
  * Promises: one student's work counts for the same student as it would in her class's download.
- * Read next: class-zip.ts; grader/intake/class-folder.ts, which finds the submissions.
+ * Read next: class-zip.ts; intake/class-folder.ts, which finds the submissions.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
-import {isLitter, readWithoutLitter, submissionsIn} from '../grader/intake/class-folder';
-import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
-import {isArchive, stemOf} from '../grader/intake/open-file-tree';
-import type {Submission} from '../grader/intake/submission';
-import type {CourseClock} from '../points/course-clock';
-import type {Student} from '../points/grade';
 import type {Member} from '../journal/journal';
 import {findInClassLists, indexClassList} from '../people/class-lookup';
 import {nameList} from '../people/name-list';
@@ -21,6 +15,12 @@ import {allLabs} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
+import {isLitter, readWithoutLitter, submissionsIn} from '../intake/class-folder';
+import {downloadsIn, platformsAlike} from '../intake/downloads';
+import {isArchive, stemOf} from '../intake/open-file-tree';
+import type {Submission} from '../intake/submission';
+import type {CourseClock} from '../model/course-clock';
+import type {Student} from '../model/grade';
 import {partsOfName, unzipClass, visitZip} from './class-zip';
 
 export interface Download {

@@ -7,13 +7,13 @@
  * Promises: pure. A submission is reported if one of its students is not in the list.
  * Read next: exams/examinees.ts; people/class-lookup.ts.
  */
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import type {Submission} from '../grader/intake/submission';
+import type {Submission} from '../intake/submission';
 import {findByWholeName, findInClassLists, indexClassList} from '../people/class-lookup';
 import type {Member} from '../journal/journal';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
+import {findGroupNames} from '../model/group-names';
 import type {Named} from '../points/named-entries';
-import {findGroupNames} from '../reports/formats/group-names';
 
 export interface ExamStudents {
   readonly submissions: readonly Submission[];

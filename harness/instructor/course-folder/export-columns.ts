@@ -9,15 +9,15 @@
 import fs from 'node:fs';
 import {countOf} from '../../report/markup';
 import {computedOnce} from '../../system/computed-once';
+import type {Table} from '../inputs/lists/table';
+import {ROSTER_TITLES, titleKey} from '../inputs/lists/titles';
 import {namedStudents} from '../journal/acts';
 import {HandIns} from '../journal/hand-ins';
 import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
 import {isInSection} from '../people/listed-sections';
-import {SECTIONS} from '../people/lists/roster';
-import type {Table} from '../people/lists/table';
-import {ROSTER_TITLES, titleKey} from '../people/lists/titles';
 import type {Person} from '../people/register';
+import {SECTIONS} from '../people/rosters/roster';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 

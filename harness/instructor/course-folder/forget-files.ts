@@ -4,16 +4,12 @@
  * Promises: lists lose the student's rows and keep every other byte. Downloads that lie in the
  * course folder lose the student's own submissions, and exams lose their sheet. A group's
  * submission stays. Files that it cannot edit are only reported.
- * Read next: journal/forget.ts, which rewrites the journal.
+ * Read next: upkeep/forget.ts, which rewrites the journal.
  */
 import {Zip, ZipDeflate} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
-import {downloadsIn} from '../grader/intake/downloads';
-import {estimateMarkOf} from '../grader/intake/platforms/pushes';
-import {readJson} from '../points/json-text';
-import type {Policy} from '../points/policy';
 import {writeExam} from '../exams/exam';
 import {EXAM_FILE} from '../exams/exam-files';
 import {readKeptExam} from '../exams/kept-exam';
@@ -29,6 +25,10 @@ import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {decodeSavedText} from '../../system/saved-text';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
+import {readJson} from '../inputs/json-text';
+import {downloadsIn} from '../intake/downloads';
+import {estimateMarkOf} from '../intake/platforms/pushes';
+import type {Policy} from '../model/policy';
 import {readStudentTable, studentsInTable} from './class-list';
 import {unpackedPath, unzipClass, visitZip} from './class-zip';
 import type {CourseFolder} from './course';

@@ -7,14 +7,14 @@
  */
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
+import {EQUAL_IDS_ADVICE, SimilarIds} from '../inputs/lists/saved-ids';
 import {namedStudents} from '../journal/acts';
+import {EXTRAS} from '../model/extras';
+import {nameKey, plainKey} from '../model/name-keys';
 import {accountKeys} from '../people/id-history';
-import {EQUAL_IDS_ADVICE, SimilarIds} from '../people/lists/saved-ids';
 import type {Person} from '../people/register';
+import {referenceTo, studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import {EXTRAS} from '../points/extras';
-import {referenceTo, studentLabel} from '../points/point-changes';
-import {nameKey, plainKey} from '../reports/formats/name-keys';
 import {studentsInTable} from './class-list';
 import type {ClassList} from './class-list';
 

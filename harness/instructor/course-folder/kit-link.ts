@@ -8,7 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {writeSharedFile} from '../../system/cache-file.js';
-import {courseSchema} from '../points/policy-file';
+import {courseSchema} from '../inputs/policy-file';
 
 export const LINK_FOLDER = '.flotilla';
 

@@ -5,10 +5,10 @@
  * Read next: new-course.ts.
  */
 import fs from 'node:fs';
-import {readPolicy} from '../points/policy-file';
-import type {Policy} from '../points/policy';
-import {readJson} from '../points/json-text';
 import {allLabs} from '../../scenario/labs';
+import {readJson} from '../inputs/json-text';
+import {readPolicy} from '../inputs/policy-file';
+import type {Policy} from '../model/policy';
 import {coursePaths} from './course';
 import type {CourseSettings} from './course';
 

@@ -8,7 +8,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {writeJournal} from '../journal/compact';
-import {filteredLines, needsFiltering, replaceJournal} from '../journal/filtered-journal';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {holdsJournal, journalsIn} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
@@ -16,9 +15,10 @@ import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {FORMER, RECORD_FOLDER} from '../reports/own-files';
 import {MOVED_POINTS, ownReports, REPORTS, submissionIn} from '../reports/report-files';
 import {writeWhole} from '../reports/whole-files';
-import {VERDICTS} from '../grader/verdicts/store';
 import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
+import {VERDICTS} from '../model/verdicts-folder';
+import {filteredLines, needsFiltering, replaceJournal} from '../upkeep/filtered-journal';
 import type {CourseFolder} from './course';
 import {listTeamFiles} from './course-teams';
 

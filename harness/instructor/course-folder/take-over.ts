@@ -3,16 +3,12 @@
  *
  * Promises: the old folder is only read. The course gets its policy, its students and its lists of
  * points, so every total stays what it was.
- * Read next: new-course.ts; journal/one-journal.ts.
+ * Read next: new-course.ts; upkeep/one-journal.ts.
  */
 import {stringify} from 'csv-stringify/sync';
 import fs from 'node:fs';
 import path from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
-import {EXTRAS} from '../points/extras';
-import {DEFAULT_POLICY} from '../points/policy';
-import type {Policy} from '../points/policy';
-import {plainCell} from '../reports/formats/plain-text';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {ForgottenFilter} from '../people/forgotten-filter';
@@ -23,11 +19,15 @@ import {
   copyKeptFiles, keptFolderBeside, keptFolderWithin, readNamedChecksums,
 } from '../journal/kept-files';
 import {lastPolicyIn, SecretUnknown} from '../journal/last-policy';
-import {CannotMerge, journalFilesOf} from '../journal/merge';
-import {gatherInto} from '../journal/one-journal';
 import type {People} from '../people/people';
 import {isRecord} from '../../host/json';
 import {groupedBy} from '../../system/grouped-by';
+import {EXTRAS} from '../model/extras';
+import {plainCell} from '../model/plain-text';
+import {DEFAULT_POLICY} from '../model/policy';
+import type {Policy} from '../model/policy';
+import {CannotMerge, journalFilesOf} from '../upkeep/merge';
+import {gatherInto} from '../upkeep/one-journal';
 import type {CoursePaths} from './course';
 
 interface TeamFileText {

@@ -7,19 +7,19 @@
  */
 import path from 'node:path';
 import {groupedBy} from '../../system/grouped-by';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {canvasNumber} from '../inputs/lists/saved-ids';
+import {Table} from '../inputs/lists/table';
+import {titleKey} from '../inputs/lists/titles';
 import type {Member} from '../journal/journal';
+import type {Student} from '../model/grade';
+import {groupKey} from '../model/group-names';
+import {oneLine} from '../model/plain-text';
 import {withLogins} from '../people/class-lookup';
 import {certainKeysOf, PLACEHOLDER} from '../people/identity-keys';
-import {readGivenFile} from '../people/lists/given-file';
-import {ListMistake} from '../people/lists/list-mistake';
-import {canvasNumber} from '../people/lists/saved-ids';
-import {Table} from '../people/lists/table';
-import {titleKey} from '../people/lists/titles';
 import {cellsOfStudent, Resolver} from '../people/resolver';
-import type {Student} from '../points/grade';
-import {studentLabel} from '../points/point-changes';
-import {groupKey} from '../reports/formats/group-names';
-import {oneLine} from '../reports/formats/plain-text';
+import {studentLabel} from '../people/student-label';
 import {isStudentTitle, namingColumns, studentsInTable} from './class-list';
 
 export interface TeamLine {

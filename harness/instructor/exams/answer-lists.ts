@@ -4,13 +4,13 @@
  *
  * Promises: whatever spreadsheets make of such a file is read alike, in any order of columns. What
  * is no answer is said with its line and its student.
- * Read next: marks.ts, which counts them; ../people/lists/table.ts.
+ * Read next: marks.ts, which counts them; inputs/lists/table.ts.
  */
-import {withoutFormulaMark} from './extra-points';
-import {readGivenFile} from '../people/lists/given-file';
-import {ListMistake} from '../people/lists/list-mistake';
-import {Table} from '../people/lists/table';
-import type {Row} from '../people/lists/table';
+import {withoutFormulaMark} from '../inputs/extra-points';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {Table} from '../inputs/lists/table';
+import type {Row} from '../inputs/lists/table';
 import {COLUMNS} from './exam-files';
 
 export interface AnswerRow {

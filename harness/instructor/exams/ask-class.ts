@@ -5,11 +5,12 @@
  */
 import {optimizeLittle} from '../../host/inline-little';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
-import type {Submission} from '../grader/intake/submission';
 import {KeptSandbox} from '../grader/sandbox/kept-sandbox';
 import {openSandbox} from '../grader/sandbox-tier';
+import type {Submission} from '../intake/submission';
+import type {AskedAbout} from '../model/asked-about';
 import {questionsAbout} from './ask-submission';
-import type {AskedAbout, WantedQuestions} from './ask-submission';
+import type {WantedQuestions} from './ask-submission';
 import {MarkedClass} from './marked-class';
 
 export interface ClassToAsk extends Omit<WantedQuestions, 'marked'> {

@@ -16,15 +16,16 @@ import type {Runs, Wanted} from '../../tutor/quiz/make-questions';
 import type {Question} from '../../tutor/quiz/question';
 import type {WatchedCode} from '../../tutor/quiz/what-happens';
 import {CompiledLabs} from '../grader/engine/compiled-labs';
-import {Refused} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
 import {compileAdded} from '../grader/sandbox/compile';
 import {FailedStart} from '../grader/sandbox/failed-start';
 import {ProcessShortage} from '../grader/sandbox/process-shortage';
 import type {Sandbox} from '../grader/sandbox/sandbox';
 import type {Stage} from '../grader/sandbox/stage';
-import {DEFAULT_POLICY} from '../points/policy';
-import type {Policy} from '../points/policy';
+import {Refused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
+import type {AskedAbout} from '../model/asked-about';
+import {DEFAULT_POLICY} from '../model/policy';
+import type {Policy} from '../model/policy';
 import type {MarkedCode} from './marked-code';
 import {ASKED_LABS} from './marked-class';
 
@@ -38,13 +39,6 @@ export interface WantedQuestions extends Pick<Wanted, 'isTaken' | 'isBrief'> {
   readonly policy?: Policy | undefined;
   /** The submission's code, with a switch at each line. @throws Refused */
   marked(): Promise<MarkedCode>;
-}
-
-export interface AskedAbout {
-  readonly submission: string;
-  readonly questions: readonly Question[];
-  /** Why there are none, or fewer than wanted: 'becomeCandidate() is not written yet'. */
-  readonly why?: string;
 }
 
 interface StagedCode {

@@ -13,8 +13,8 @@ import {readStory} from '../../protocols';
 import type {Lab} from '../../scenario/labs';
 import {UnreadableStory} from '../../stories/story';
 import {UPLOAD_MARK} from '../../submission/intake/near-names';
-import {Refused, take} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
+import {Refused, take} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 
 export interface GradedHunt {
   readonly lab: Lab;

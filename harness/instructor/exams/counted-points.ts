@@ -3,15 +3,15 @@
  *
  * Promises: no line and no column is lost, and points that a person has typed stay. The column
  * `counted` has the kit's own result, so a line whose points differ from it was typed.
- * Read next: extra-points.ts, which reads the list for a policy.
+ * Read next: inputs/extra-points.ts, which reads the list for a policy.
  */
 import fs from 'node:fs';
 import {stringify} from 'csv-stringify/sync';
-import type {ExtraAnswers} from '../points/extras';
-import {plainCell} from '../reports/formats/plain-text';
-import {findSplitRows, readExtraTable, withoutFormulaMark} from './extra-points';
-import {ListMistake} from '../people/lists/list-mistake';
-import {rosterColumn} from '../people/lists/titles';
+import {findSplitRows, readExtraTable, withoutFormulaMark} from '../inputs/extra-points';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {rosterColumn} from '../inputs/lists/titles';
+import type {ExtraAnswers} from '../model/extras';
+import {plainCell} from '../model/plain-text';
 
 export interface CountedPoints extends ExtraAnswers {
   readonly submission: string;

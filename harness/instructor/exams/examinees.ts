@@ -6,9 +6,9 @@
  * Promises: pure. A student who handed in alone keeps the submission's name.
  * Read next: exam.ts; ../points/extra-results.ts, which reads a member's name back.
  */
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import type {Submission} from '../grader/intake/submission';
+import type {Submission} from '../intake/submission';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
 import type {Sheet} from './sheet';
 
 /** @param kept sheets that exist. A group that has one as a whole is not split afterwards. */

@@ -7,8 +7,8 @@
  */
 import {isAsked, objectsAskedIn} from '../../tutor/quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
-import {Refused, take} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
+import {Refused, take} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 import type {MarkedCode} from './marked-code';
 import {MarkingThread} from './marking-thread';
 import type {MarkingOrder} from './marking-thread';

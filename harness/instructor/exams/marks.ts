@@ -8,8 +8,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {letterOf} from '../../tutor/quiz/question-text';
+import {ListMistake} from '../inputs/lists/list-mistake';
 import {POINTS_FILE} from './counted-points';
-import {ListMistake} from '../people/lists/list-mistake';
 import {readAnswers} from './answer-lists';
 import type {AnswerRow} from './answer-lists';
 import {KEY_FILE} from './exam-files';

@@ -10,7 +10,7 @@ import {constant, html} from '../../report/markup';
 import type {Content, Markup} from '../../report/markup';
 import type {Question} from '../../tutor/quiz/question';
 import {legendFor, letterOf} from '../../tutor/quiz/question-text';
-import type {AskedAbout} from './ask-submission';
+import type {AskedAbout} from '../model/asked-about';
 import {printedState} from './printed-state';
 import {spreadOverSides} from './sides';
 import type {Side} from './sides';

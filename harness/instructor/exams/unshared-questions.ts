@@ -8,10 +8,10 @@
  */
 import {pictureOf} from '../../tutor/quiz/picture';
 import type {Question} from '../../tutor/quiz/question';
-import type {Submission} from '../grader/intake/submission';
+import type {Submission} from '../intake/submission';
+import type {AskedAbout} from '../model/asked-about';
 import {askClass} from './ask-class';
 import type {ClassToAsk} from './ask-class';
-import type {AskedAbout} from './ask-submission';
 
 export interface UnsharedQuestions {
   /** In the order of the submissions. */

@@ -7,12 +7,12 @@
  */
 import {definedFields} from '../../host/json';
 import {checksumOf} from '../../submission/checksum';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 import type {AttemptRecord, RecordedAttempt, Stated} from '../journal/journal';
 import {labInputsKey} from '../journal/lab-inputs';
-import {studentsOf} from '../points/grade';
-import {labFilesOf} from './engine/lab-files';
-import {Refused, takenOrRefused} from './intake/submission';
-import type {Submission} from './intake/submission';
+import {studentsOf} from '../model/grade';
+import {labFilesOf} from '../model/lab-files';
 import {asOfAttempt} from './push-history';
 import {doubtAboutPush} from './unread-pushes';
 

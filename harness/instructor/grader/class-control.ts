@@ -4,13 +4,13 @@
  * Promises: a run that starts no student's code has no control.
  * Read next: control.ts; grade-class.ts.
  */
+import {Refused, takenOrRefused} from '../intake/submission';
 import {CannotWrite} from '../journal/journal';
-import {runDigestOf} from '../points/policy';
+import {runDigestOf} from '../model/policy';
+import {sandboxKey} from '../model/sandbox-identity';
 import {ControlFailed, CONTROLS} from './control-result';
-import {Refused, takenOrRefused} from './intake/submission';
 import {keyOf} from './known';
 import {ProcessShortage, makeCgroupCheck, watchForShortage} from './sandbox/process-shortage';
-import {sandboxKey} from './sandbox/sandbox-identity';
 import type {ControlAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import type {WorkerPool} from './worker-pool';
 

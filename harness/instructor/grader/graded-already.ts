@@ -5,16 +5,16 @@
  * Read next: known.ts, which says what is the same; grade-class.ts, which asks when it grades.
  */
 import fs from 'node:fs';
-import type {Taken} from './intake/submission';
-import {runDigestOf} from '../points/policy';
+import type {Taken} from '../intake/submission';
 import type {ClassOptions} from './grade-class';
 import {HandIns} from '../journal/hand-ins';
 import {journalsIn} from '../journal/journal';
+import {runDigestOf} from '../model/policy';
+import type {SandboxIdentity} from '../model/sandbox-identity';
 import {kitDigest} from './kit-digest';
 import {keyOf, keysDone} from './known';
-import {labsOfSubmission, policyForWorkers} from '../journal/run-line';
+import {labsOfSubmission, policyForWorkers} from './run-line';
 import {findDeno} from './sandbox/deno';
-import type {SandboxIdentity} from './sandbox/sandbox-identity';
 
 /** The sandbox that a run will get is not known yet. */
 function listPossibleSandboxes({sandbox}: ClassOptions): readonly SandboxIdentity[] {

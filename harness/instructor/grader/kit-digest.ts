@@ -25,7 +25,7 @@ import {
 import {describePackages, describeSettings, loadedPackages} from './verdicts/verdict-settings';
 
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
-const IN_VERDICT_NAME = /^(tests|skeleton|harness\/(instructor\/grader|submission)\/intake)\//;
+const IN_VERDICT_NAME = /^(tests|skeleton|harness\/(instructor|submission)\/intake)\//;
 
 const digestWithoutCourse = computedOnce((): string => digestWithHarms(verdictFiles()));
 

@@ -5,12 +5,12 @@
  */
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
-import type {LabFound} from './found';
-import type {Grade} from '../points/grade';
 import type {HandIn} from '../journal/hand-ins';
 import type {Stated} from '../journal/journal';
-import {sandboxKey} from './sandbox/sandbox-identity';
-import type {SandboxIdentity} from './sandbox/sandbox-identity';
+import type {LabFound} from '../model/found';
+import type {Grade} from '../model/grade';
+import {sandboxKey} from '../model/sandbox-identity';
+import type {SandboxIdentity} from '../model/sandbox-identity';
 
 /** By what a submission is graded: the kit, what the policy has it run, the sandbox. */
 export interface GradedBy extends SandboxIdentity {

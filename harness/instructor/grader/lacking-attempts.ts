@@ -6,8 +6,8 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import type {HandIn} from '../journal/hand-ins';
-import {CourseClock} from '../points/course-clock';
-import type {Policy} from '../points/policy';
+import {CourseClock} from '../model/course-clock';
+import type {Policy} from '../model/policy';
 import {chargesTypeErrors} from '../points/type-penalty';
 import {isBeforeDueDates} from './push-history';
 

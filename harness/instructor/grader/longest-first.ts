@@ -9,10 +9,10 @@
  */
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {labFilesOf} from './engine/lab-files';
-import {isGivenText} from './engine/untouched';
-import {Refused, takenOrRefused} from './intake/submission';
-import type {Submission, Taken} from './intake/submission';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission, Taken} from '../intake/submission';
+import {labFilesOf} from '../model/lab-files';
+import {isGivenText} from '../model/untouched';
 
 /** In a larger class the end hardly matters, and reading all files would hold up the start. */
 const CLASS_MOST = 60;

@@ -7,12 +7,12 @@
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
-import {runDigestOf} from '../points/policy';
-import type {Policy} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
 import {labInputsKey} from '../journal/lab-inputs';
+import {runDigestOf} from '../model/policy';
+import type {Policy} from '../model/policy';
 import {isComplete} from './known';
 import {nameList} from '../people/name-list';
 

@@ -2,22 +2,22 @@
  * Chooses the pushes to a repository that need grading, both for a class and for one student.
  *
  * Promises: grading any further push would not change the total, whatever the student's deadline.
- * Read next: intake/platforms/pushes.ts; engine/lab-files.ts, which says what a lab's files are.
+ * Read next: intake/platforms/pushes.ts; model/lab-files.ts, which says what a lab's files are.
  */
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {isPushed, Refused, takenOrRefused} from '../intake/submission';
+import type {Attempt, Submission} from '../intake/submission';
 import {labInputsKey} from '../journal/lab-inputs';
-import {daysLate} from '../points/calendar';
-import {dueDatesIn} from '../points/policy';
-import type {Policy} from '../points/policy';
+import {daysLate} from '../model/calendar';
+import {deadlineFor} from '../model/due-day';
+import type {SubmissionFound} from '../model/found';
+import {labFilesOf} from '../model/lab-files';
+import {isOfOtherLabs} from '../model/other-labs';
+import {dueDatesIn} from '../model/policy';
+import type {Policy} from '../model/policy';
 import type {LabHandIn} from '../points/settle';
 import {chargesTypeErrors} from '../points/type-penalty';
-import {labFilesOf} from './engine/lab-files';
-import type {SubmissionFound} from './found';
-import {isPushed, Refused, takenOrRefused} from './intake/submission';
-import type {Attempt, Submission} from './intake/submission';
-import {isOfOtherLabs} from './other-labs';
-import {deadlineFor} from '../points/due-day';
 
 export interface Push {
   /** The repository as this push left it. */

@@ -7,13 +7,13 @@
  */
 import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
+import type {Submission} from '../intake/submission';
+import type {LabFound, SubmissionFound} from '../model/found';
+import type {Grade, Unfinished} from '../model/grade';
 import {dueDateAlone, gradeAlone} from '../points/grade-alone';
 import type {AloneOptions} from '../points/grade-alone';
-import type {Grade, Unfinished} from '../points/grade';
 import type {LabHandIn} from '../points/settle';
 import {chargesTypeErrors} from '../points/type-penalty';
-import type {LabFound, SubmissionFound} from './found';
-import type {Submission} from './intake/submission';
 import {
   findCounting, isBeforeDueDates, pushedHandIn, pushesToGrade, pushTime, readPushes,
 } from './push-history';

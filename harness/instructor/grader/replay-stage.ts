@@ -12,7 +12,8 @@ import {checksumOf, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {writeFilesInto} from '../../system/write-files';
 import {keepFiles} from '../journal/kept-files';
-import type {Policy} from '../points/policy';
+import type {Policy} from '../model/policy';
+import {exposesGraderFiles} from '../model/sandbox-identity';
 import {CompiledLabs} from './engine/compiled-labs';
 import {findIn} from './engine/grade-submission';
 import {ProcessBudget} from './engine/process-budget';
@@ -27,7 +28,6 @@ import {verdictRoomsDigest} from './kit-digest';
 import {ProgramStage} from './sandbox/program-stage';
 import type {NotBuilt} from './sandbox/program-stage';
 import type {Sandbox} from './sandbox/sandbox';
-import {exposesGraderFiles} from './sandbox/sandbox-identity';
 
 export interface ReplayedFiles {
   readonly sandbox: Sandbox;

@@ -5,7 +5,7 @@
  * Read next: grade-class.ts; commands/grade-progress.ts.
  */
 import type {HandIn} from '../journal/hand-ins';
-import type {Grade} from '../points/grade';
+import type {Grade} from '../model/grade';
 
 /** @param grade is that of the submission alone. @param others are its students' hand-ins. */
 export function hasRivalHandIns(grade: Grade, others: readonly HandIn[]): boolean {

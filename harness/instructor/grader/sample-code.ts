@@ -6,9 +6,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {submissionAt} from './intake/class-folder';
-import {Refused, take, takenOrRefused} from './intake/submission';
-import type {Submission} from './intake/submission';
+import {submissionAt} from '../intake/class-folder';
+import {Refused, take, takenOrRefused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 import {samplesFolder} from './make-samples';
 
 export async function listSampleDigests(): Promise<readonly string[]> {

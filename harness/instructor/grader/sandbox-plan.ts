@@ -7,19 +7,19 @@
  */
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
-import type {SandboxReport} from '../points/grade';
-import {worthOf} from '../points/policy';
-import type {Policy} from '../points/policy';
+import {Refused, takenOrRefused} from '../intake/submission';
+import type {Submission} from '../intake/submission';
+import type {SandboxReport} from '../model/grade';
+import {labFilesOf} from '../model/lab-files';
+import {worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
+import {NEEDS_BETTER_SANDBOX} from '../model/sandbox-identity';
 import {earlierRounds} from './earlier-attempts';
 import type {SandboxOptions} from './engine/grade-submission';
-import {labFilesOf} from './engine/lab-files';
 import {languageOfLab} from './engine/program-findings';
-import {Refused, takenOrRefused} from './intake/submission';
-import type {Submission} from './intake/submission';
 import {keyOf} from './known';
 import type {GradedBy} from './known';
 import {areSamples} from './sample-code';
-import {NEEDS_BETTER_SANDBOX} from './sandbox/sandbox-identity';
 import {planSandbox} from './sandbox-tier';
 import type {SandboxPlan} from './sandbox-tier';
 import type {LastAnswer, WorkerTask} from './worker-messages';

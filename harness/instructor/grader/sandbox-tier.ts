@@ -7,12 +7,12 @@ import {manualPage} from '../../cli/manual-page';
 import {definedFields} from '../../host/json';
 import {ControlFailed} from './control-result';
 import type {SandboxOptions} from './engine/grade-submission';
-import type {SandboxReport} from '../points/grade';
 import {WrongUse} from '../../system/wrong-use';
 import {escapeControls} from '../../world/text-layout';
+import type {SandboxReport} from '../model/grade';
+import {describeSandboxChange} from '../model/sandbox-identity';
 import {findSandbox} from './sandbox/sandbox';
 import type {Sandbox} from './sandbox/sandbox';
-import {describeSandboxChange} from './sandbox/sandbox-identity';
 
 /** A secure sandbox was required, and this machine has none. */
 export class NotSecure extends WrongUse {}

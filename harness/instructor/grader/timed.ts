@@ -1,9 +1,9 @@
 /**
  * How long the grading of a submission took: the one thing in a grade that no second run repeats.
  *
- * Read next: ../points/grade.ts.
+ * Read next: model/grade.ts.
  */
-import type {Times} from '../points/grade';
+import type {Times} from '../model/grade';
 
 export async function timed<Graded extends {readonly times?: Times}>(
   grading: () => Promise<Graded & Pick<Times, 'known'>>,

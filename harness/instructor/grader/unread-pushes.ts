@@ -6,11 +6,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {NoCode} from '../../submission/intake/refused';
+import {estimateMarkOf} from '../intake/platforms/pushes';
+import {isPushed, Refused, takenOrRefused} from '../intake/submission';
+import type {Submission, Taken} from '../intake/submission';
+import {dueDatesIn} from '../model/policy';
 import type {AloneOptions} from '../points/grade-alone';
-import {dueDatesIn} from '../points/policy';
-import {estimateMarkOf} from './intake/platforms/pushes';
-import {isPushed, Refused, takenOrRefused} from './intake/submission';
-import type {Submission, Taken} from './intake/submission';
 import {asOfAttempt, isBeforeDueDates} from './push-history';
 
 /** A push does not matter if a readable one has replaced it before all due dates. */

@@ -3,13 +3,13 @@
  *
  * Read next: worker.ts; worker-pool.ts.
  */
+import type {Submission} from '../intake/submission';
+import type {LabFiles, SubmissionFound} from '../model/found';
+import type {Grade} from '../model/grade';
+import type {Policy} from '../model/policy';
+import type {SlipCode} from '../model/slip-codes';
 import type {Control} from './control-result';
 import type {SandboxOptions} from './engine/grade-submission';
-import type {LabFiles, SubmissionFound} from './found';
-import type {Grade} from '../points/grade';
-import type {Submission} from './intake/submission';
-import type {Policy} from '../points/policy';
-import type {SlipCode} from './slip-codes';
 import type {VerdictCounts, VerdictsOptions} from './verdicts/known-verdicts';
 import type {DigestsByName} from './verdicts/shared-digests';
 

@@ -3,7 +3,7 @@
  *
  * Lab 7b also changes files of earlier labs. No build can supply that work where the student writes
  * such a file, because the build would give her own lab away.
- * Read next: left-out-tests.ts, for the copy; ../points/left-out-labs.ts, for the grader.
+ * Read next: left-out-tests.ts, for the copy; model/left-out-labs.ts, for the grader.
  */
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, needsOf} from '../../scenario/labs';

@@ -3,14 +3,13 @@
  *
  * An act is one line of the journal. The other lines that it writes carry its id. An undo is an
  * act, too: it names the act that it cancels, and readers skip every line of that act.
- * Read next: undo.ts; hand-ins.ts, which skips the lines.
+ * Read next: upkeep/undo.ts; hand-ins.ts, which skips the lines.
  */
 import crypto from 'node:crypto';
 import os from 'node:os';
 import {runUserGit} from '../../system/user-git';
-import type {Student} from '../points/grade';
-import type {Extension} from '../points/policy';
-import type {Marks} from '../people/tombstone';
+import type {Student} from '../model/grade';
+import type {Extension} from '../model/policy';
 import type {Edit, Place} from './edits';
 import type {WorksheetRecord} from './worksheets';
 
@@ -21,7 +20,7 @@ export interface ActStamps {
   readonly merge?: string;
   /**
    * Undoing one of these acts cancels the line too. A regrade names the acts that brought its
-   * hand-in, and a line of upgrade.ts names the act that it completes.
+   * hand-in, and a line of points/former-confirms.ts names the act that it completes.
    */
   readonly origin?: readonly string[];
 }
@@ -218,7 +217,7 @@ export type NumberedAct = ActLine & {readonly number: number};
 const ID_BYTES = 6;
 /**
  * An older kit would not obey these acts, so it must refuse their journal. An edit's schema tells
- * upgrade.ts that it cannot be from `course confirm`.
+ * points/former-confirms.ts that it cannot be from `course confirm`.
  */
 const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> = {
   withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 12, worksheet: 10, grade: 12,
@@ -295,3 +294,11 @@ export function isCancelled(
 ): boolean {
   return [id, act, merge, ...origin].some(one => one !== undefined && undone.has(one));
 }
+
+/**
+ * A 'submission' was the student's alone. A 'shared' one named them, and has an alias now.
+ * The word that was 'typed' after `forget` only serves to recognize the same command.
+ */
+export type MarkKind =
+  'id' | 'email' | 'canvas' | 'login' | 'name' | 'mailbox' | 'submission' | 'shared' | 'typed';
+export type Marks = Readonly<Partial<Record<MarkKind, readonly string[]>>>;

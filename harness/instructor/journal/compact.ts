@@ -1,55 +1,26 @@
 /**
- * Journals without what is outdated, and without the verdicts that other kits have found. Lines of
- * earlier schemas are packed, so their long texts move to failures/.
+ * Chooses the lines of a journal that are not outdated, and writes a journal anew.
  *
  * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
  * and every time at which something was handed in. A journal is replaced only when the new one is
- * on the disk, whole. Afterwards a grading or a merge can no longer be undone.
- * Read next: hand-ins.ts, which says what is outdated.
+ * on the disk, whole.
+ * Read next: hand-ins.ts, which says what is outdated; commands/compact-journal.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
-import {VERDICTS, forgetOtherKits} from '../grader/verdicts/store';
 import type {ActLine} from './acts';
 import type {DoubtLine} from './doubts';
 import type {HandIn} from './hand-ins';
 import {HandIns} from './hand-ins';
-import {CannotWrite, lineText, lockResults} from './journal';
+import {CannotWrite, lineText} from './journal';
 import type {JournalLine, PeopleLine, RunLine} from './journal';
-import {verdictRoomsDigest} from '../grader/kit-digest';
-import {tidyKeptWithin} from './kept-files';
 import {lineAt} from './journal-lines';
-import {isShardJournal, LinePacker} from './packed-lines';
-import {SpentMemory} from '../reports/spent-memory';
+import {LinePacker} from './packed-lines';
+import {SpentMemory} from './spent-memory';
 import {hasSamePolicy, inTime, policyThatStands, runsWithMembers} from './telling-runs';
-import {removeUnusedFailures} from './unused-failures';
-
-export interface Compacted {
-  readonly bytesBefore: number;
-  readonly bytesAfter: number;
-}
-
-/** @throws CannotWrite, FolderInUse */
-export function compactJournal(file: string): Compacted {
-  const unlock = lockResults(file);
-  try {
-    const bytesBefore = fs.statSync(file).size;
-    const handIns = new HandIns();
-    handIns.read(file);
-    writeJournal(file, linesThatStand(runsThatStand(handIns), handIns));
-    if (!isShardJournal(file)) {
-      removeUnusedFailures(path.dirname(file));
-      tidyKeptWithin(path.dirname(file));
-    }
-    forgetOtherKits(path.join(path.dirname(file), VERDICTS), verdictRoomsDigest());
-    return {bytesBefore, bytesAfter: fs.statSync(file).size};
-  } finally {
-    unlock();
-  }
-}
 
 /** Runs that say who is in the class, and those that were given a policy that still counts. */
 export function runsThatStand({runs}: HandIns): readonly RunLine[] {

@@ -4,8 +4,8 @@
  * Promises: no points depend on them. A newer line about the same grading replaces the older one.
  * Read next: commands/download-findings.ts, which writes them and says which still hold.
  */
-import type {Shard} from '../grader/shards';
 import type {ActStamps} from './acts';
+import type {Shard} from './shards';
 
 /** A corrected roster can end the warning that begins with these words. */
 export const NOT_IN_ROSTER = 'Handed in, but not in the roster';

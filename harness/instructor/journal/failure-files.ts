@@ -13,8 +13,8 @@ import {definedFields} from '../../host/json';
 import {rename} from '../../system/held-files.js';
 import {removeNow} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
-import {withoutText} from '../grader/found';
-import type {LabFound, LongField, RunFound, ScenarioFound} from '../grader/found';
+import {withoutText} from '../model/found';
+import type {LabFound, LongField, RunFound, ScenarioFound} from '../model/found';
 
 export const FAILURES = 'failures';
 

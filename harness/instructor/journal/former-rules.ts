@@ -7,10 +7,10 @@
  * Read next: journal-lines.ts, which calls this; commands/rules-matters.ts, which says what moved.
  */
 import path from 'node:path';
-import {readExtraPoints} from '../exams/extra-points';
-import {ListMistake} from '../people/lists/list-mistake';
-import {EXTRAS} from '../points/extras';
-import type {ExtraLine, Policy} from '../points/policy';
+import {readExtraPoints} from '../inputs/extra-points';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {EXTRAS} from '../model/extras';
+import type {ExtraLine, Policy} from '../model/policy';
 import type {StudentReference} from './acts';
 import type {HandIn} from './hand-ins';
 import type {RunLine} from './journal';

@@ -7,7 +7,7 @@
  * Read next: reports/report-memory.ts and reports/canvas-labs.ts, which read and make them.
  */
 import fs from 'node:fs';
-import type {Student} from '../points/grade';
+import type {Student} from '../model/grade';
 import type {ActStamps, StudentReference} from './acts';
 import {Journal, lockResults} from './journal';
 import {parseLine, wholeLinesIn} from './journal-lines';

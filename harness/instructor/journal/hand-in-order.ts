@@ -6,9 +6,9 @@
  * Read next: people/people.ts; points/late-days.ts, which says what counts.
  */
 import {groupedBy} from '../../system/grouped-by';
+import type {LabGrade} from '../model/grade';
 import type {HandInTime} from './hand-in-times';
 import type {HandIn} from './hand-ins';
-import type {HandedIn} from '../points/late-days';
 
 /**
  * Sorts the hand-ins of one lab.
@@ -65,4 +65,23 @@ function msOf({stated, labFiles, asked}: HandIn): number {
 function sharesOf({labs}: HandIn): number {
   return labs.flatMap(({scenarios}) => scenarios)
     .reduce((sum, {verdict, weight}) => sum + (verdict === 'passed' ? weight : 0), 0);
+}
+
+/** A lab as it was handed in at one time. Without a time it is not late. */
+export interface HandedIn extends HandInTime {
+  readonly grade: LabGrade;
+  /** The type errors of the whole submission. */
+  readonly typeErrors?: readonly string[];
+  /** The time of the last punctual hand-in that repeated this one. */
+  readonly repeatedMs?: number;
+  /** The sum of the lab's adjustments. A deduction may leave nothing for a free day to save. */
+  readonly adjustment?: number;
+  /** The excused days that its partners have beyond the student's own. */
+  readonly partnerDays?: number;
+  /** True if it has no file of any lab of its assignment. */
+  readonly isOfOtherLabs?: true;
+  /** True if its files' date helps to choose among the hand-ins, but makes nobody late. */
+  readonly hasNoDelay?: true;
+  /** True if it has no time, and was first graded after the deadline. */
+  readonly mayBeLate?: true;
 }

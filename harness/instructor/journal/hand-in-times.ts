@@ -6,12 +6,12 @@
  * when it came. A zip without a time zone is read by the course's clock.
  * Read next: versions.ts, which asks the lists first; points/settle.ts.
  */
-import type {LabFiles} from '../grader/found';
-import type {OwnDueDate} from '../points/grade';
-import {CourseClock} from '../points/course-clock';
-import type {Policy} from '../points/policy';
-import {lastMomentMs} from '../points/due-day';
-import type {DueRules} from '../points/due-day';
+import {CourseClock} from '../model/course-clock';
+import {lastMomentMs} from '../model/due-day';
+import type {DueRules} from '../model/due-day';
+import type {LabFiles} from '../model/found';
+import type {OwnDueDate} from '../model/grade';
+import type {Policy} from '../model/policy';
 
 export interface HandInTime {
   /** ISO 8601, if it is known. */

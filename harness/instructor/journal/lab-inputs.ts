@@ -1,10 +1,10 @@
 /**
  * Identifies all code on which a lab runs: its own files, and those of the labs that it uses.
  *
- * Read next: grader/engine/lab-files.ts, which computes the digests; versions.ts.
+ * Read next: model/lab-files.ts, which computes the digests; versions.ts.
  */
 import {labsUsedBy} from '../../scenario/labs';
-import type {SubmissionFound} from '../grader/found';
+import type {SubmissionFound} from '../model/found';
 
 type Digests = Pick<SubmissionFound, 'digest' | 'labFiles'>;
 

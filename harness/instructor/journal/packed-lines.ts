@@ -9,8 +9,8 @@
  */
 import path from 'node:path';
 import {definedFields} from '../../host/json';
-import {withoutText} from '../grader/found';
-import type {LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
+import {withoutText} from '../model/found';
+import type {LabFound, ScenarioFound, SubmissionFound} from '../model/found';
 import {compressJson, decompressJson} from './compression';
 import {keepFailures} from './failure-files';
 import type {GivenEntry, GivenLine} from './given';

@@ -6,7 +6,7 @@
  * line's own schema still says how it is read.
  * Read next: journal-lines.ts.
  */
-import type {Policy} from '../points/policy';
+import type {Policy} from '../model/policy';
 import {withStoredRules} from './former-rules';
 
 const FENCE = 12;

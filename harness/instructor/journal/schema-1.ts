@@ -8,8 +8,8 @@
  * Read next: journal-lines.ts.
  */
 import {SAFETY_PROPERTIES} from '../../world/lab-failure';
-import type {LabFound, ScenarioFound} from '../grader/found';
-import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {LabFound, ScenarioFound} from '../model/found';
+import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {FoundLine} from './journal';
 
 /** Written when a submission was finished. */

@@ -9,7 +9,7 @@
  */
 import crypto from 'node:crypto';
 import {definedFields} from '../../host/json';
-import type {RunFound, ScenarioFound} from '../grader/found';
+import type {RunFound, ScenarioFound} from '../model/found';
 import {compressJson, decompressJson} from './compression';
 
 export type ListedTest = Omit<ScenarioFound, keyof RunFound | 'stoodIn'>;

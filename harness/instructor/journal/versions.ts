@@ -7,8 +7,8 @@
  * which version counts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {LabFound} from '../grader/found';
-import {isOfOtherLabs} from '../grader/other-labs';
+import type {LabFound} from '../model/found';
+import {isOfOtherLabs} from '../model/other-labs';
 import {
   cameAgain, cameIn, firstGradedAt, firstWrittenAt, inputsCameAt, inputsWrittenAt,
 } from './arrivals';

@@ -7,12 +7,12 @@
 import type {GradedTexts} from '../../submission/checksum';
 import type {ActLine, Adjustment} from '../journal/acts';
 import type {Edit} from '../journal/edits';
+import {oneLine} from '../model/plain-text';
 import type {FoundStudent} from '../people/find-student';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {listCountingIds} from '../points/entries';
 import type {Entry} from '../points/entries';
-import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
 import {Changes} from './changes';
 import type {Target} from './changes';

@@ -6,11 +6,11 @@
  * pressed twice settles nothing.
  * Read next: marking-matters.ts, which lists them; changes.ts, which records the purpose.
  */
+import {isColumnOfNoLab} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {withoutConfirmations} from '../points/confirmations';
 import {agree, compareActs, findSlot, listLineage} from '../points/entries';
 import type {Entry, Version} from '../points/entries';
-import {isColumnOfNoLab} from '../points/policy';
 import {countingChecksum, listMembers, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 

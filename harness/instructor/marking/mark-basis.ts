@@ -7,11 +7,11 @@ import {findLab} from '../../scenario/labs';
 import type {MarkBasis} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import {lineAt} from '../journal/journal-lines';
+import {roundPoints, settledPoints} from '../model/grade';
+import type {Grade} from '../model/grade';
+import {worthOf} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import type {Version} from '../points/entries';
-import {roundPoints, settledPoints} from '../points/grade';
-import type {Grade} from '../points/grade';
-import {worthOf} from '../points/policy';
 import {countingChecksum} from './sheet-students';
 
 export interface SeenWork {

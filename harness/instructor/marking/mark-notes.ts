@@ -6,7 +6,7 @@
 import {isCancelled, undoneIds} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import type {Change, Edit, Topic} from '../journal/edits';
-import {naming} from '../people/who-is-who';
+import {naming} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {findSlot} from '../points/entries';
 import {StaffEntries} from '../points/staff-entries';

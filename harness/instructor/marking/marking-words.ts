@@ -2,11 +2,11 @@
  * Names entries, and quotes their values, for messages of one line.
  */
 import type {Content} from '../journal/edits';
+import {oneLine} from '../model/plain-text';
+import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {RUBRIC} from '../points/entries';
 import type {Address, Entry, Side, Subject} from '../points/entries';
-import {studentLabel} from '../points/point-changes';
-import {oneLine} from '../reports/formats/plain-text';
 
 const QUOTE_LENGTH_MAX = 60;
 

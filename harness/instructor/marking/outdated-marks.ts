@@ -6,11 +6,11 @@
  * Read next: marking-matters.ts, which lists them; changes.ts, which confirms them.
  */
 import type {MarkBasis} from '../journal/acts';
+import {roundPoints, sumOf} from '../model/grade';
+import type {Grade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {withoutConfirmations} from '../points/confirmations';
 import type {Entry} from '../points/entries';
-import {roundPoints, sumOf} from '../points/grade';
-import type {Grade} from '../points/grade';
 import {describeReplacedSubmission} from '../points/marked-submission';
 import {isWithdrawnWhole} from '../reports/senders';
 import {countLackingPoints, recoverBasis} from './mark-basis';

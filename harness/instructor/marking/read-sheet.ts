@@ -8,13 +8,13 @@
 import {isAscii} from 'node:buffer';
 import {readSavedText} from '../../system/saved-text';
 import {WrongUse} from '../../system/wrong-use';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {Table} from '../inputs/lists/table';
 import {isTextCell} from '../journal/acts';
 import type {CellName} from '../journal/acts';
-import {readGivenFile} from '../people/lists/given-file';
-import {Table} from '../people/lists/table';
+import {oneLine} from '../model/plain-text';
 import type {ClassGrades} from '../points/class-grades';
 import type {Subject} from '../points/entries';
-import {oneLine} from '../reports/formats/plain-text';
 import {describeSubject} from './marking-words';
 import {OUTDATED_WORDS} from './outdated-marks';
 import {KEY_VERSION, parseRowKey, wasWritten} from './row-key';

@@ -6,7 +6,7 @@
  * Read next: read-sheet.ts.
  */
 import {computedOnce} from '../../system/computed-once';
-import {areSimilarIds} from '../people/lists/saved-ids';
+import {areSimilarIds} from '../inputs/lists/saved-ids';
 import {classResolver, quoteCell} from '../people/resolver';
 import type {Cell} from '../people/resolver';
 import type {ClassGrades} from '../points/class-grades';

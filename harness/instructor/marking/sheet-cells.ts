@@ -5,10 +5,10 @@
  * written in a form that a spreadsheet would run as a formula.
  * Read next: write-sheet.ts; read-sheet.ts.
  */
+import {titleKey} from '../inputs/lists/titles';
 import type {CellName} from '../journal/acts';
-import {titleKey} from '../people/lists/titles';
-import {roundPoints} from '../points/grade';
-import type {Policy} from '../points/policy';
+import {roundPoints} from '../model/grade';
+import type {Policy} from '../model/policy';
 import {cleanStaffText} from '../points/staff-text';
 
 export const TITLES = {

@@ -7,10 +7,10 @@
 import {groupedBy} from '../../system/grouped-by';
 import type {CellName} from '../journal/acts';
 import type {Content, GivenCell} from '../journal/edits';
+import {earnedPoints} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {addUp} from '../points/entries';
 import type {Entry} from '../points/entries';
-import {earnedPoints} from '../points/grade';
 import {findNamedLines} from '../points/staff-text';
 import {Changes} from './changes';
 import {placeComments} from './comment-anchors';

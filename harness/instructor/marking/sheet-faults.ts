@@ -7,8 +7,8 @@
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {isTextCell} from '../journal/acts';
+import {oneLine} from '../model/plain-text';
 import type {ClassGrades} from '../points/class-grades';
-import {oneLine} from '../reports/formats/plain-text';
 import {findLengthFault, findPointsFault} from './changes';
 import type {ComparedSheet} from './compare-sheet';
 import {describeSubject} from './marking-words';

@@ -5,11 +5,11 @@
  */
 import type {StudentReference} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
+import type {Grade} from '../model/grade';
 import {certainKeysOf} from '../people/identity-keys';
 import type {Person} from '../people/register';
+import {referenceTo, studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import type {Grade} from '../points/grade';
-import {referenceTo, studentLabel} from '../points/point-changes';
 
 export interface SheetStudent {
   readonly person: Person;

@@ -7,9 +7,9 @@
 import {isTextCell} from '../journal/acts';
 import type {CellName} from '../journal/acts';
 import type {Content} from '../journal/edits';
+import {roundPoints} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import type {Address, Entry, Subject} from '../points/entries';
-import {roundPoints} from '../points/grade';
 import {cleanStaffText, findNamedLines} from '../points/staff-text';
 import {describeEntry, quoteValue} from './marking-words';
 import {hashCell} from './row-key';

@@ -9,14 +9,14 @@
  */
 import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
-import {findHiddenName, HIDDEN_NAME} from '../grader/intake/platforms/moodle';
-import type {RecordedName} from '../grader/intake/platforms/platform';
 import {readableName} from '../../submission/intake/readable-name';
+import {findHiddenName, HIDDEN_NAME} from '../intake/platforms/moodle';
+import type {RecordedName} from '../intake/platforms/platform';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import {listWorksheets, worksheetIn} from '../journal/worksheets';
 import type {WorksheetRecord} from '../journal/worksheets';
-import {studentsOf} from '../points/grade';
+import {studentsOf} from '../model/grade';
 import {fullNameKey, isFullName, platformNameIn} from './identity-keys';
 import {groupNamesByLab} from './recorded-names';
 

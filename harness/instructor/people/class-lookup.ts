@@ -5,9 +5,9 @@
  * suggestion. A word that fits two students finds neither.
  * Read next: sightings.ts, which asks.
  */
-import type {Student} from '../points/grade';
 import type {Member} from '../journal/journal';
-import {plainKey} from '../reports/formats/name-keys';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
 import {CERTAIN, StudentIndex} from './student-index';
 import type {Ranks} from './student-index';
 

@@ -7,7 +7,7 @@
  */
 import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, ConfirmedUpload} from '../journal/acts';
-import type {Student} from '../points/grade';
+import type {Student} from '../model/grade';
 import type {IdHistory} from './id-history';
 import type {Mention, Owners} from './sightings';
 

@@ -6,16 +6,16 @@
  */
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import {plainKey} from '../reports/formats/name-keys';
 import {withLogins} from './class-lookup';
 import type {Member} from '../journal/journal';
-import type {Listed} from './lists/roster';
-import {studentLabel} from '../points/point-changes';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
 import {sharedAddressKeys} from './register';
 import {cellsOfStudent, quoteCell, Resolver} from './resolver';
 import type {Cell} from './resolver';
+import type {Listed} from './rosters/roster';
+import {studentLabel} from './student-label';
 
 /** @param what names the list in the message. @throws WrongUse */
 export function refuseContradictions(

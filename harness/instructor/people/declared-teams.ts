@@ -12,7 +12,7 @@ import type {HandIn} from '../journal/hand-ins';
 import type {Member, RunLine} from '../journal/journal';
 import {
   findGroupNames, findGroupNamesOfFolder, groupKey, listSpellings,
-} from '../reports/formats/group-names';
+} from '../model/group-names';
 import type {Person} from './register';
 import {cutToLabs} from './sightings';
 import type {OwnedPart, Sighting} from './sightings';

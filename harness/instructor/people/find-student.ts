@@ -7,14 +7,16 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
+import {
+  areSimilarIds, EQUAL_IDS_ADVICE, isRoundedId, roundedIdMessage,
+} from '../inputs/lists/saved-ids';
 import type {StudentReference} from '../journal/acts';
-import {areSimilarIds, EQUAL_IDS_ADVICE, isRoundedId, roundedIdMessage} from './lists/saved-ids';
 import {nameList} from './name-list';
 import type {People} from './people';
-import {referenceTo, studentLabel} from '../points/point-changes';
 import type {Person} from './register';
 import {classResolver} from './resolver';
 import type {Cell, Resolver} from './resolver';
+import {referenceTo, studentLabel} from './student-label';
 
 export interface FoundStudent {
   readonly person: Person;

@@ -3,13 +3,10 @@
  *
  * Promises: filtering twice changes nothing more. A name that also fits a remaining student is
  * theirs. A group keeps its hand-in, under an alias if its name tells the forgotten student.
- * Read next: tombstone.ts; journal/one-journal.ts and course-folder/sharing.ts, which filter
+ * Read next: tombstone.ts; upkeep/one-journal.ts and course-folder/sharing.ts, which filter
  * journals.
  */
 import {WrongUse} from '../../system/wrong-use';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import type {Policy} from '../points/policy';
 import type {ActLine, StudentReference} from '../journal/acts';
 import {SEPARATORS, withLogins} from './class-lookup';
 import {actWithout, DISTINCT, policyWithout} from './forgotten-student';
@@ -22,6 +19,9 @@ import {givenWithout} from '../journal/given';
 import type {FoundLine, JournalLine, Member, RunLine, SeenLine} from '../journal/journal';
 import {lineHash, readActLines, readLines} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
+import type {Policy} from '../model/policy';
 import {nameList} from './name-list';
 import {CERTAIN, StudentIndex} from './student-index';
 import {isTellingName, withoutTellingTeams} from './team-names';

@@ -1,23 +1,22 @@
 /**
  * The words that identify a student who is being forgotten, and the tests that use them.
  *
- * Read next: journal/forget.ts; course-folder/forget-files.ts.
+ * Read next: upkeep/forget.ts; course-folder/forget-files.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {Student} from '../points/grade';
-import type {Policy} from '../points/policy';
-import {EXTRAS} from '../points/extras';
-import {stemOf} from '../grader/intake/open-file-tree';
-import {nameKey, plainKey} from '../reports/formats/name-keys';
+import {stemOf} from '../intake/open-file-tree';
 import {isTextCell} from '../journal/acts';
-import type {ActLine, StudentReference} from '../journal/acts';
+import type {ActLine, Marks, StudentReference} from '../journal/acts';
 import type {Edit, Owner} from '../journal/edits';
 import type {WorksheetRecord} from '../journal/worksheets';
+import {EXTRAS} from '../model/extras';
+import type {Student} from '../model/grade';
+import {nameKey, plainKey} from '../model/name-keys';
+import type {Policy} from '../model/policy';
 import {areSamePeople} from './declared-teams';
 import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {People} from './people';
 import type {Person} from './register';
-import type {Marks} from './tombstone';
 
 /** Shorter words, such as the id 17, also occur in texts by chance. */
 export const DISTINCT = /^(?:\d{5,}|(?=.*\D).{3,})$/;

@@ -4,13 +4,13 @@
  * A spreadsheet may change an id in any list, and an instructor may correct one in the class list.
  * Promises: two ids in one list are two students. A changed id is followed only if it leads to one
  * student whose name fits. An id that a spreadsheet has changed never replaces its original.
- * Read next: register.ts, which then compares ids as they are; lists/saved-ids.ts.
+ * Read next: register.ts, which then compares ids as they are; inputs/lists/saved-ids.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {Student} from '../points/grade';
-import {haveNoNameInCommon, isSameName, plainKey} from '../reports/formats/name-keys';
+import {lessChangedId, SimilarIds} from '../inputs/lists/saved-ids';
+import type {Student} from '../model/grade';
+import {haveNoNameInCommon, isSameName, plainKey} from '../model/name-keys';
 import {PLACEHOLDER} from './identity-keys';
-import {lessChangedId, SimilarIds} from './lists/saved-ids';
 
 export interface StudentList {
   readonly students: readonly Student[];

@@ -3,10 +3,10 @@
  *
  * Read next: register.ts.
  */
-import type {Student} from '../points/grade';
-import {HIDDEN_NAME} from '../grader/intake/platforms/moodle';
-import type {PlatformName} from '../grader/intake/submission';
-import {plainKey} from '../reports/formats/name-keys';
+import {HIDDEN_NAME} from '../intake/platforms/moodle';
+import type {PlatformName} from '../intake/submission';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
 
 /** People type these into a cell for which they have no value. */
 export const PLACEHOLDER = /^(?:[^\p{L}\p{N}]*|n\/a|n\.a\.?|none|null|unknown|tbd|#n\/a)$/iu;

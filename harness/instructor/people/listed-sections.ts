@@ -5,10 +5,9 @@
  */
 import type {HandIn} from '../journal/hand-ins';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
-import {NO_SECTION} from '../points/due-dates';
-import type {Student} from '../points/grade';
-import {SECTIONS} from './lists/roster';
+import type {Student} from '../model/grade';
 import type {Person} from './register';
+import {SECTIONS} from './rosters/roster';
 import {isSameSection, listGroupsIn} from './section-cells';
 import type {NamedSections} from './section-cells';
 
@@ -74,3 +73,6 @@ export class ListedSections {
     return this.listingsByPerson.get(person)?.some(({isClassList}) => isClassList) === true;
   }
 }
+
+/** A student without a tutor group has the dates of the class. */
+export const NO_SECTION = '';

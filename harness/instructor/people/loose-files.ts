@@ -4,14 +4,14 @@
  * Such a file becomes a submission, so it is refused and its student gets no 0.
  * Promises: only a roster, an id or an account decides. A report beside other work stays ignored,
  * also if that work is a declared partner's upload.
- * Read next: grader/intake/class-folder.ts; who-is-who.ts.
+ * Read next: intake/class-folder.ts; who-is-who.ts.
  */
 import path from 'node:path';
-import {strayIn} from '../grader/intake/class-folder';
-import {stemOf} from '../grader/intake/open-file-tree';
-import type {Submission} from '../grader/intake/submission';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
+import {strayIn} from '../intake/class-folder';
+import {stemOf} from '../intake/open-file-tree';
+import type {Submission} from '../intake/submission';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
 import {findInClassLists, indexClassList} from './class-lookup';
 import {certainKeysOf} from './identity-keys';
 import {makeTeamWorkTest} from './team-uploads';

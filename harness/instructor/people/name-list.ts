@@ -10,3 +10,7 @@ export function nameList(names: readonly string[]): string {
   const more = names.length - NAMES_SHOWN;
   return [...names.slice(0, NAMES_SHOWN), ...more > 0 ? [`and ${more} more`] : []].join(', ');
 }
+
+export function naming(what: string, names: readonly string[]): readonly string[] {
+  return names.length === 0 ? [] : [`${what}: ${nameList(names)}`];
+}

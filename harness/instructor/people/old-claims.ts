@@ -5,9 +5,9 @@
  * assignment without a time. No claim that this kit writes is read by these rules.
  * Read next: sightings.ts, which has today's rules.
  */
-import type {Student} from '../points/grade';
-import type {PlatformName} from '../grader/intake/submission';
-import {groupKey} from '../reports/formats/group-names';
+import type {PlatformName} from '../intake/submission';
+import type {Student} from '../model/grade';
+import {groupKey} from '../model/group-names';
 import {isForOneAssignment, platformNameIn} from './identity-keys';
 import type {Mention, Owners} from './sightings';
 

@@ -9,7 +9,6 @@
 import {checksumOf} from '../../submission/checksum';
 import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
-import {studentsOf} from '../points/grade';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
@@ -27,6 +26,7 @@ import {makeStandings} from './standings';
 import type {Standing} from './standings';
 import {classListsIn, inTime} from '../journal/telling-runs';
 import {isWithdrawnBy, withoutLab} from '../journal/withdrawals';
+import {studentsOf} from '../model/grade';
 
 interface Seen {
   readonly person: Person;

@@ -2,16 +2,16 @@
  * Collects what a course knows of its students' names on a platform, for reading a small download.
  *
  * Promises: the journal is read only if a name is in doubt.
- * Read next: grader/intake/platforms/platform.ts; settled-names.ts.
+ * Read next: intake/platforms/platform.ts; settled-names.ts.
  */
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 import {isFolder} from '../../system/held-files.js';
-import type {RecordedName, Records} from '../grader/intake/platforms/platform';
+import type {RecordedName, Records} from '../intake/platforms/platform';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
-import {groupKey} from '../reports/formats/group-names';
+import {groupKey} from '../model/group-names';
 import {indexClassList} from './class-lookup';
 import {CERTAIN} from './student-index';
 

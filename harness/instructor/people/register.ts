@@ -7,8 +7,8 @@
  * only if one student has it: two who handed in side by side stay two.
  * Read next: sightings.ts, which says what is looked up here; people.ts.
  */
-import type {Student} from '../points/grade';
-import {haveNoNameInCommon, isSameName, plainKey} from '../reports/formats/name-keys';
+import type {Student} from '../model/grade';
+import {haveNoNameInCommon, isSameName, plainKey} from '../model/name-keys';
 import {IdHistory} from './id-history';
 import {certainKeysOf, fullNameKey, isFullName, joiningKey} from './identity-keys';
 import type {Sighting, SightingList} from './sightings';

@@ -7,17 +7,17 @@
  * that disagree, and the caller refuses new input or lists stored input.
  * Read next: student-index.ts, which compares the words; find-student.ts, for commands.
  */
-import {nameKey} from '../reports/formats/name-keys';
-import {oneLine} from '../reports/formats/plain-text';
-import type {Student} from '../points/grade';
-import {studentLabel} from '../points/point-changes';
+import type {Student} from '../model/grade';
+import {nameKey} from '../model/name-keys';
+import {oneLine} from '../model/plain-text';
 import {isFullName} from './identity-keys';
-import {nameCopies} from './lists/member-lines';
 import {nameList} from './name-list';
 import type {People} from './people';
 import type {Person} from './register';
+import {nameCopies} from './rosters/member-lines';
 import {CERTAIN, StudentIndex} from './student-index';
 import type {Ranks} from './student-index';
+import {studentLabel} from './student-label';
 
 /** `student` is any column that names a student. `number` has Canvas's numbers of users. */
 export type Column = 'id' | 'email' | 'login' | 'number' | 'name' | 'student' | 'submission';

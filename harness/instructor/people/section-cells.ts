@@ -5,7 +5,7 @@
  * Promises: pure. A name of the policy is never cut, whether it is the whole cell or a part of it.
  * Read next: listed-sections.ts, for a student's cells; points/due-dates.ts.
  */
-import type {Policy} from '../points/policy';
+import type {Policy} from '../model/policy';
 
 export type NamedSections = Pick<Policy, 'sections'>;
 

@@ -6,8 +6,8 @@
  * Read next: points/due-dates.ts, which asks; standings.ts.
  */
 import {listedSections} from './listed-sections';
-import {isSameStudent} from './lists/roster';
 import type {People} from './people';
+import {isSameStudent} from './rosters/roster';
 import {studentsAmong} from './standings';
 import type {Standing} from './standings';
 

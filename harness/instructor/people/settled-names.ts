@@ -9,12 +9,12 @@
  */
 import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
-import {findStudentPlace, listNumbered} from '../grader/intake/platforms/brightspace-numbers';
-import type {Numbered} from '../grader/intake/platforms/brightspace-numbers';
-import {repositoryPrefix} from '../grader/intake/platforms/labels';
-import {NO_RECORDS} from '../grader/intake/platforms/platform';
-import type {RecordedName} from '../grader/intake/platforms/platform';
-import type {PlatformName} from '../grader/intake/submission';
+import {findStudentPlace, listNumbered} from '../intake/platforms/brightspace-numbers';
+import type {Numbered} from '../intake/platforms/brightspace-numbers';
+import {repositoryPrefix} from '../intake/platforms/labels';
+import {NO_RECORDS} from '../intake/platforms/platform';
+import type {RecordedName} from '../intake/platforms/platform';
+import type {PlatformName} from '../intake/submission';
 import type {HandIns} from '../journal/hand-ins';
 import type {Anonymity} from './anonymity';
 import {groupNamesByLab} from './recorded-names';

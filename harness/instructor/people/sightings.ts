@@ -11,11 +11,8 @@
 import {definedFields} from '../../host/json';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import {stemOf} from '../grader/intake/open-file-tree';
-import type {PlatformName} from '../grader/intake/submission';
-import {plainKey} from '../reports/formats/name-keys';
+import {stemOf} from '../intake/open-file-tree';
+import type {PlatformName} from '../intake/submission';
 import type {Anonymity} from './anonymity';
 import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
@@ -27,11 +24,14 @@ import {
   accountKey, isForOneAssignment, platformNameIn, studentBy,
 } from './identity-keys';
 import type {Member, PeopleLine, RunLine, Stated} from '../journal/journal';
-import {listCopies} from './lists/member-lines';
 import {OldClaims, oldMention} from './old-claims';
 import {SettledNames} from './settled-names';
 import type {StudentIndex} from './student-index';
 import {classListsIn, inTime} from '../journal/telling-runs';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
+import {listCopies} from './rosters/member-lines';
 
 /** One submission, or a line of a list, and the students it is said to be of. */
 export interface Sighting {

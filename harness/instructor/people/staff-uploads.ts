@@ -6,16 +6,15 @@
  */
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
-import {stemOf} from '../grader/intake/open-file-tree';
-import type {Submission} from '../grader/intake/submission';
+import {stemOf} from '../intake/open-file-tree';
+import type {Submission} from '../intake/submission';
 import type {Member} from '../journal/journal';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
 import {findInClassLists, indexClassList} from './class-lookup';
-import {nameList} from './name-list';
+import {nameList, naming} from './name-list';
 import {CERTAIN} from './student-index';
 import type {Ranks, StudentIndex} from './student-index';
-import {naming} from './who-is-who';
 import type {WhoIsWho} from './who-is-who';
 
 /** Canvas writes Bob Poe as 'poebob'. */

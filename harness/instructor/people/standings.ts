@@ -6,7 +6,7 @@
  */
 import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
-import type {Student} from '../points/grade';
+import type {Student} from '../model/grade';
 import type {Person} from './register';
 
 /** One student's term. An anonymous or waiting sender counts as one student. */

@@ -6,12 +6,12 @@
  * Promises: the surest kind that knows the word decides. It returns everybody whom the word fits.
  * Read next: resolver.ts, which says whom a word means; register.ts, which says who is one student.
  */
-import type {Student} from '../points/grade';
-import {stemOf} from '../grader/intake/open-file-tree';
-import {nameKey, plainKey} from '../reports/formats/name-keys';
-import {oneLine} from '../reports/formats/plain-text';
+import {SimilarIds} from '../inputs/lists/saved-ids';
+import {stemOf} from '../intake/open-file-tree';
+import type {Student} from '../model/grade';
+import {nameKey, plainKey} from '../model/name-keys';
+import {oneLine} from '../model/plain-text';
 import {fullNameKey, isAddress, isFullName, joiningKey} from './identity-keys';
-import {SimilarIds} from './lists/saved-ids';
 
 type Words = (student: Student, submissions: readonly string[]) => readonly (string | undefined)[];
 

@@ -6,11 +6,11 @@
  * Does not: know one part of a forgotten student's name, because a tombstone hashes it whole.
  * Read next: course-folder/carried-rubric.ts; forgotten-student.ts, which looks for one student.
  */
+import type {MarkKind} from '../journal/acts';
 import type {HandIns} from '../journal/hand-ins';
 import type {Member} from '../journal/journal';
-import {studentsOf} from '../points/grade';
+import {studentsOf} from '../model/grade';
 import {Tombstone} from './tombstone';
-import type {MarkKind} from './tombstone';
 
 type Named = Pick<Member, 'name' | 'platformName' | 'student' | 'students' | 'accounts'>;
 

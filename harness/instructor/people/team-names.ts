@@ -2,7 +2,7 @@
  * Renames the declared teams whose names tell a forgotten student, such as 's17+s18'.
  *
  * Promises: the journal and the files of teams get the same new name.
- * Read next: journal/forget.ts; course-folder/forget-files.ts; forgotten-filter.ts.
+ * Read next: upkeep/forget.ts; course-folder/forget-files.ts; forgotten-filter.ts.
  */
 import type {Member} from '../journal/journal';
 import type {SoughtStudent} from './forgotten-student';

@@ -5,12 +5,12 @@
  * Read next: loose-files.ts; declared-teams.ts, which finds the owners in the journal.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {stemOf} from '../grader/intake/open-file-tree';
-import type {Submission} from '../grader/intake/submission';
+import {stemOf} from '../intake/open-file-tree';
+import type {Submission} from '../intake/submission';
 import type {Member} from '../journal/journal';
-import {studentsOf} from '../points/grade';
-import type {Student} from '../points/grade';
-import {groupKey} from '../reports/formats/group-names';
+import {studentsOf} from '../model/grade';
+import type {Student} from '../model/grade';
+import {groupKey} from '../model/group-names';
 import {findInClassLists, indexClassList} from './class-lookup';
 import {certainKeysOf} from './identity-keys';
 

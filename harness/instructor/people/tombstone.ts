@@ -5,19 +5,12 @@
  * Read next: forgotten-filter.ts, which asks; forgotten-student.ts, which has the words.
  */
 import crypto from 'node:crypto';
-import type {Student} from '../points/grade';
-import {stemOf} from '../grader/intake/open-file-tree';
-import {plainKey} from '../reports/formats/name-keys';
+import {usualSpellings} from '../inputs/lists/saved-ids';
+import {stemOf} from '../intake/open-file-tree';
+import type {MarkKind, Marks} from '../journal/acts';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
 import {fullNameKey, isFullName} from './identity-keys';
-import {usualSpellings} from './lists/saved-ids';
-
-/**
- * A 'submission' was the student's alone. A 'shared' one named them, and has an alias now.
- * The word that was 'typed' after `forget` only serves to recognize the same command.
- */
-export type MarkKind =
-  'id' | 'email' | 'canvas' | 'login' | 'name' | 'mailbox' | 'submission' | 'shared' | 'typed';
-export type Marks = Readonly<Partial<Record<MarkKind, readonly string[]>>>;
 
 const HASH_LENGTH = 16;
 /** This matches the names that `aliasFor` makes: 'submission-3fa90c'. */

@@ -2,16 +2,16 @@
  * Finds whose extension, tutor group and excused days reached a lab of a student.
  *
  * Promises: pure. It asks the same sources as the grade did, for one member at a time.
- * Read next: reach.ts, which says whom each of them reaches; lab-account.ts.
+ * Read next: reach.ts, which says whom each of them reaches; model/lab-account.ts.
  */
+import type {GrantedExtension, LabAccount, TutorGroupDate} from '../model/lab-account';
+import {lateCostsInWords} from '../model/late-rule';
+import type {StudentPolicy} from '../model/policy';
 import type {Person} from '../people/register';
 import {isSameSection} from '../people/section-cells';
 import type {Standing} from '../people/standings';
 import {listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
-import type {GrantedExtension, LabAccount, TutorGroupDate} from './lab-account';
-import {lateCostsInWords} from './late-rule';
-import type {StudentPolicy} from './policy';
 import {teamIn} from './reach';
 import type {Class} from './student-grade';
 

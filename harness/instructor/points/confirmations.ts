@@ -9,12 +9,12 @@
 import crypto from 'node:crypto';
 import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, ConfirmedItem} from '../journal/acts';
+import type {Grade} from '../model/grade';
 import {areSamePeople} from '../people/declared-teams';
 import {referToPerson} from '../people/find-student';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from './class-grades';
-import type {Grade} from './grade';
 
 type StaffTexts = Pick<Grade, 'adjustments'> & {comments?: readonly {text: string}[]};
 

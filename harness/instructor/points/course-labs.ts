@@ -12,10 +12,10 @@ import type {Course, CourseLab} from '../../scenario/course';
 import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {lacksSnapshots, weighTests} from '../handout/snapshot-tests';
-import {lateRuleInWords} from './late-rule';
-import {momentInWords} from './lateness';
-import {worthOf} from './policy';
-import type {Policy} from './policy';
+import {lateRuleInWords} from '../model/late-rule';
+import {momentInWords} from '../model/lateness';
+import {worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
 import {sharesOf} from './shares';
 
 /** @param measured the versions of this machine. Those of the policy override them. */

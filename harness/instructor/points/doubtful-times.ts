@@ -8,11 +8,11 @@ import {checksumOf} from '../../submission/checksum';
 import {inputsCameAt} from '../journal/arrivals';
 import type {HandIn} from '../journal/hand-ins';
 import {labInputsKey, ownFilesKey} from '../journal/lab-inputs';
+import {lastMomentMs} from '../model/due-day';
+import {lateRuleInWords} from '../model/late-rule';
+import {dueDatesIn} from '../model/policy';
+import type {Policy} from '../model/policy';
 import type {ClassGrades} from './class-grades';
-import {lateRuleInWords} from './late-rule';
-import {dueDatesIn} from './policy';
-import type {Policy} from './policy';
-import {lastMomentMs} from './due-day';
 
 export interface DoubtfulTime {
   readonly submission: string;

@@ -5,19 +5,16 @@
  * Promises: pure. Where several dates could count, the latest does: of the members of a group, of
  * the tutor groups that a student was in, and of several extensions. Where one of them is "none",
  * nothing is late.
- * Read next: ./calendar.ts, for days; late-days.ts, which counts from these dates.
+ * Read next: model/calendar.ts, for days; late-days.ts, which counts from these dates.
  */
-import {listedSections} from '../people/listed-sections';
+import {daysLater, hoursLater} from '../model/calendar';
+import {lastMomentMs, moveDueDate, onCourseClock} from '../model/due-day';
+import type {OwnDueDate} from '../model/grade';
+import {dueDatesIn} from '../model/policy';
+import type {Extension, Policy, StudentPolicy} from '../model/policy';
+import {listedSections, NO_SECTION} from '../people/listed-sections';
 import type {Person} from '../people/register';
 import {isSameSection, listGroupsIn} from '../people/section-cells';
-import type {OwnDueDate} from './grade';
-import {daysLater, hoursLater} from './calendar';
-import {lastMomentMs, moveDueDate, onCourseClock} from './due-day';
-import {dueDatesIn} from './policy';
-import type {Extension, Policy, StudentPolicy} from './policy';
-
-/** A student without a tutor group has the dates of the class. */
-export const NO_SECTION = '';
 
 export interface MoodleExtension extends Extension {
   readonly isFromMoodle: true;

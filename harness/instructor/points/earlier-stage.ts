@@ -6,9 +6,9 @@
  * Read next: settle-lab.ts, which grades each stage; ../reports/feedback.ts.
  */
 import {labNumbered} from '../../scenario/labs';
-import type {BrokenLabFound, LabFound, ScenarioFound} from '../grader/found';
-import {visibilityOf} from './policy';
-import type {Policy, Visibility} from './policy';
+import type {BrokenLabFound, LabFound, ScenarioFound} from '../model/found';
+import {visibilityOf} from '../model/policy';
+import type {Policy, Visibility} from '../model/policy';
 
 /** Students see the stages in this order. */
 export const STAGES: readonly Visibility[] =

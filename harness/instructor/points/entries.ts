@@ -9,8 +9,8 @@
 import {groupedBy} from '../../system/grouped-by';
 import type {ActLine} from '../journal/acts';
 import type {Change, Content, Topic} from '../journal/edits';
+import {roundPoints} from '../model/grade';
 import type {Person} from '../people/register';
-import {roundPoints} from './grade';
 import {cleanStaffText} from './staff-text';
 
 /** A student, the id of a mistake, or `RUBRIC`. */

@@ -5,10 +5,10 @@
  * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
  * Read next: line-owners.ts, which finds the students; settle.ts, which makes points of it.
  */
-import {EXTRAS} from './extras';
-import type {ExtraAnswers, ExtraKind} from './extras';
-import type {Student} from './grade';
-import type {Policy, ExtraLine} from './policy';
+import {EXTRAS} from '../model/extras';
+import type {ExtraAnswers, ExtraKind} from '../model/extras';
+import type {Student} from '../model/grade';
+import type {Policy, ExtraLine} from '../model/policy';
 import {LineOwners} from './line-owners';
 import type {OwnedLine, Owner, Team} from './line-owners';
 import type {People} from '../people/people';

@@ -6,10 +6,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabFound} from '../grader/found';
 import {failurePath, readFailures, withFailureTexts} from '../journal/failure-files';
 import type {Grading} from '../journal/hand-ins';
 import {lineAt} from '../journal/journal-lines';
+import type {LabFound} from '../model/found';
 
 interface FileState {
   readonly stamp: string;

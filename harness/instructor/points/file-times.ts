@@ -10,10 +10,10 @@ import {newAct} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import type {HandIns} from '../journal/hand-ins';
 import {inTime, policyThatStands} from '../journal/telling-runs';
+import {lateRuleInWords} from '../model/late-rule';
+import {dueDatesIn} from '../model/policy';
 import type {ClassGrades} from './class-grades';
 import {hashFacts} from './confirmations';
-import {lateRuleInWords} from './late-rule';
-import {dueDatesIn} from './policy';
 
 /** @param gradedAt ISO 8601: when the work was first graded. */
 export type FileTimesTest = (lab: number, gradedAt: string | undefined) => boolean;

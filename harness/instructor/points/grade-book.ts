@@ -8,10 +8,10 @@
  */
 import {isDeepStrictEqual} from 'node:util';
 import {groupedBy} from '../../system/grouped-by';
+import type {Grade} from '../model/grade';
 import type {Person} from '../people/register';
 import {studentsAmong} from '../people/standings';
 import type {Standing} from '../people/standings';
-import type {Grade} from './grade';
 import {gradeOf} from './student-grade';
 import type {Class} from './student-grade';
 

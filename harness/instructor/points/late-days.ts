@@ -7,36 +7,17 @@
  * choices the student gets the one with the most points, and of equal ones the one that leaves the
  * most days. With `"spend": "best"` a lab may also leave free time to a later one. A lab that came
  * only late may be forfeited, so that its arrival never takes days from a lab that is worth more.
- * Read next: ./late-rule.ts; ./calendar.ts; docs/policy.md.
+ * Read next: model/late-rule.ts; model/calendar.ts; docs/policy.md.
  */
-import {roundPoints} from './grade';
-import type {LabGrade, Lateness} from './grade';
-import type {SpareTime} from './lab-account';
-import {lateRuleFrom} from './late-rule';
-import type {LateRule} from './late-rule';
-import {daysLate, hoursLate} from './calendar';
-import type {Policy} from './policy';
-import type {HandInTime} from '../journal/hand-in-times';
-import {deadlineFor} from './due-day';
-
-/** A lab as it was handed in at one time. Without a time it is not late. */
-export interface HandedIn extends HandInTime {
-  readonly grade: LabGrade;
-  /** The type errors of the whole submission. */
-  readonly typeErrors?: readonly string[];
-  /** The time of the last punctual hand-in that repeated this one. */
-  readonly repeatedMs?: number;
-  /** The sum of the lab's adjustments. A deduction may leave nothing for a free day to save. */
-  readonly adjustment?: number;
-  /** The excused days that its partners have beyond the student's own. */
-  readonly partnerDays?: number;
-  /** True if it has no file of any lab of its assignment. */
-  readonly isOfOtherLabs?: true;
-  /** True if its files' date helps to choose among the hand-ins, but makes nobody late. */
-  readonly hasNoDelay?: true;
-  /** True if it has no time, and was first graded after the deadline. */
-  readonly mayBeLate?: true;
-}
+import type {HandedIn} from '../journal/hand-in-order';
+import {daysLate, hoursLate} from '../model/calendar';
+import {deadlineFor} from '../model/due-day';
+import {roundPoints} from '../model/grade';
+import type {LabGrade, Lateness} from '../model/grade';
+import type {SpareTime} from '../model/lab-account';
+import {lateRuleFrom} from '../model/late-rule';
+import type {LateRule} from '../model/late-rule';
+import type {Policy} from '../model/policy';
 
 interface Choice {
   readonly handedIn: HandedIn;

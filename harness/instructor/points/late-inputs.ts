@@ -10,12 +10,12 @@ import {cameIn, inputsCameAt} from '../journal/arrivals';
 import {withMoment} from '../journal/hand-in-times';
 import type {HandIn} from '../journal/hand-ins';
 import {labInputsKey} from '../journal/lab-inputs';
-import {daysLate, hoursLate} from './calendar';
+import {daysLate, hoursLate} from '../model/calendar';
+import {deadlineFor} from '../model/due-day';
+import type {Grade, LabGrade} from '../model/grade';
+import {lateRuleInWords} from '../model/late-rule';
+import type {Policy} from '../model/policy';
 import type {ClassGrades} from './class-grades';
-import type {Grade, LabGrade} from './grade';
-import {lateRuleInWords} from './late-rule';
-import type {Policy} from './policy';
-import {deadlineFor} from './due-day';
 
 export interface LateInput {
   readonly submission: string;

@@ -7,13 +7,13 @@
  * Promises: pure. A name that may be two students is nobody's.
  * Read next: people/resolver.ts; extra-results.ts, which gives them the line's result.
  */
+import {areSimilarIds} from '../inputs/lists/saved-ids';
+import type {Student} from '../model/grade';
+import type {ExtraLine} from '../model/policy';
 import {isFullName, platformNameIn} from '../people/identity-keys';
-import {areSimilarIds} from '../people/lists/saved-ids';
 import type {Person} from '../people/register';
 import {Resolver} from '../people/resolver';
 import type {TeamName} from '../people/resolver';
-import type {Student} from './grade';
-import type {ExtraLine} from './policy';
 import type {Named} from './named-entries';
 
 export type Team = Named & {readonly people?: readonly Person[]};

@@ -3,17 +3,17 @@
  *
  * Promises: pure. It describes the choice that settle.ts has made, and changes no points. An
  * attempt that does not count is priced with the spare time that the earlier labs have left.
- * Read next: lab-account.ts; late-days.ts, which makes the choice.
+ * Read next: model/lab-account.ts; late-days.ts, which makes the choice.
  */
 import {handedInMs} from '../journal/hand-in-order';
-import {roundPoints} from './grade';
-import type {Lateness} from './grade';
-import type {Attempt, LabAccount, SpareTime, SpentTime, Standing} from './lab-account';
+import type {HandedIn} from '../journal/hand-in-order';
+import {roundPoints} from '../model/grade';
+import type {Lateness} from '../model/grade';
+import type {Attempt, LabAccount, SpareTime, SpentTime, Standing} from '../model/lab-account';
+import {lateRuleFrom} from '../model/late-rule';
+import {coveredTime} from '../model/lateness';
+import type {Policy, Visibility} from '../model/policy';
 import {isHandInLate, lastPunctual, latenessIfCounted, withoutWrongUploads} from './late-days';
-import type {HandedIn} from './late-days';
-import {lateRuleFrom} from './late-rule';
-import {coveredTime} from './lateness';
-import type {Policy, Visibility} from './policy';
 import {chargesTypeErrors} from './type-penalty';
 import type {ChargedChoice} from './type-penalty';
 

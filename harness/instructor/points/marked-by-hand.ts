@@ -7,13 +7,13 @@
  */
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
+import type {Grade} from '../model/grade';
+import {isColumnOfNoLab} from '../model/policy';
 import type {Person} from '../people/register';
 import type {Standing} from '../people/standings';
 import type {ClassGrades} from './class-grades';
 import {withoutConfirmations} from './confirmations';
 import type {Version} from './entries';
-import type {Grade} from './grade';
-import {isColumnOfNoLab} from './policy';
 
 export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly number[] {
   const standing = grades.standingOf(grade);

@@ -6,12 +6,12 @@
  * Read next: marking/outdated-marks.ts, which tells the staff; staff-comments.ts, for students.
  */
 import {checksumOf} from '../../submission/checksum';
-import type {LabFound} from '../grader/found';
 import type {MarkBasis} from '../journal/acts';
 import {filesOf} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {ownFilesKey} from '../journal/lab-inputs';
-import type {LabGrade, StaffComment} from './grade';
+import type {LabFound} from '../model/found';
+import type {LabGrade, StaffComment} from '../model/grade';
 
 export interface StudentWork {
   /** The oldest comes first. Withdrawn ones are left out. */

@@ -6,14 +6,14 @@
  * Read next: student-grade.ts; witnesses.ts, which decides whether an overdue lab is a 0;
  * course-folder/course-journal.ts, which records that a date has passed.
  */
-import type {Policy} from './policy';
 import {ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {HandIns} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
+import {lastMomentMs} from '../model/due-day';
+import type {Policy} from '../model/policy';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
-import {lastMomentMs} from './due-day';
 
 /** A submission that a run has listed, and not graded. */
 export interface Waiting {

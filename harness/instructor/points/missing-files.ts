@@ -13,8 +13,8 @@ import {PLAIN} from '../../report/look';
 import {MISSING_FILE} from '../../scenario/fault-watch';
 import {labNumbered} from '../../scenario/labs';
 import {isProgramFile, PROGRAM_FOLDERS, splitPath} from '../../submission/file-rule';
-import type {LabFound} from '../grader/found';
-import type {LabGrade, ScenarioGrade} from './grade';
+import type {LabFound} from '../model/found';
+import type {LabGrade, ScenarioGrade} from '../model/grade';
 
 export const UPLOAD_LACKS = 'Your upload lacks';
 

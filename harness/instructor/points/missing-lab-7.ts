@@ -4,12 +4,12 @@
  * Their copy may lack lab 7. It then told them to skip the work on snapshots, which the grader
  * still tests. Only staff know which copy they handed out.
  * Promises: pure. The points still count.
- * Read next: left-out-labs.ts; commands/guess-matters.ts, which lists them.
+ * Read next: model/left-out-labs.ts; commands/guess-matters.ts, which lists them.
  */
 import {findLab, needsOf} from '../../scenario/labs';
-import type {LabFound} from '../grader/found';
+import type {LabFound} from '../model/found';
+import {gradesSnapshots, leftOutLabs} from '../model/left-out-labs';
 import type {ClassGrades} from './class-grades';
-import {gradesSnapshots, leftOutLabs} from './left-out-labs';
 
 export interface MissingLab7 {
   readonly submission: string;

@@ -4,12 +4,12 @@
  * Promises: pure. A name that fits nobody, or several students, has no effect.
  * Read next: people/resolver.ts; reach.ts, which says whom else an entry reaches.
  */
-import {nameCopies} from '../people/lists/member-lines';
+import type {Student} from '../model/grade';
+import {plainKey} from '../model/name-keys';
+import type {Policy, StudentPolicy} from '../model/policy';
 import {Resolver} from '../people/resolver';
 import type {Meaning} from '../people/resolver';
-import {plainKey} from '../reports/formats/name-keys';
-import type {Student} from './grade';
-import type {Policy, StudentPolicy} from './policy';
+import {nameCopies} from '../people/rosters/member-lines';
 
 /** A student or a group who handed something in, as far as a policy can name them. */
 export interface Named {

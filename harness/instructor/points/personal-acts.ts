@@ -5,13 +5,13 @@
  * replaces the earlier one. Her date in Moodle's worksheet counts beside it.
  * Read next: staff-entries.ts, for points by hand; student-grade.ts, which asks.
  */
-import type {StudentPolicy} from './policy';
 import type {ActLine, ExtendEntry} from '../journal/acts';
 import type {Version} from '../journal/versions';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {Standing} from '../people/standings';
 import type {WorksheetEntry} from '../journal/worksheets';
+import type {StudentPolicy} from '../model/policy';
 import type {MoodleExtension} from './due-dates';
 import {findMoodleEntries} from './moodle-dates';
 import type {Reach} from './reach';

@@ -4,19 +4,19 @@
  * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
  * grade is no change. Every cell that a gradebook could get is compared. A missed lab's 0 is no
  * change if it comes from the lab's first grading.
- * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
+ * Read next: commands/moved-elsewhere.ts, reports/compare.ts and reports/moved-points.ts, which
+ * print this.
  */
-import {isAwaitingTime} from './awaiting-time';
-import {gradedExtras} from './extras';
-import {finalPoints, roundPoints, settledPoints, sumOf} from './grade';
-import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
+import {isAwaitingTime} from '../model/awaiting-time';
+import {gradedExtras} from '../model/extras';
+import {finalPoints, roundPoints, settledPoints, sumOf} from '../model/grade';
+import type {Grade, LabGrade} from '../model/grade';
 import type {ClassGrades} from './class-grades';
 import {mayHaveSameName} from '../people/id-history';
-import {certainKeysOf} from '../people/identity-keys';
-import type {Person} from '../people/register';
 import {CERTAIN, StudentIndex} from '../people/student-index';
 import type {WordKind} from '../people/student-index';
+import {referenceTo, studentLabel} from '../people/student-label';
 
 export interface StudentPoints {
   readonly who: StudentReference;
@@ -63,20 +63,6 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
       grade, source: classGrades, ids: person.ids,
     }));
   }) ?? [];
-}
-
-/** @param names of the student's submissions, the newest first. */
-export function referenceTo({student}: Person, [name = '']: readonly string[]): StudentReference {
-  if (student === undefined) return {submission: name};
-  return {student, submission: certainKeysOf(student).length > 0 ? '' : name};
-}
-
-export function studentLabel(
-  {student = {}}: Pick<StudentReference, 'student'> | Person, [submission]: readonly string[],
-): string {
-  const word = student.id ?? student.email ?? (submission || student.canvasId) ?? '';
-  if (word === '') return student.name ?? '';
-  return student.name === undefined || student.name === word ? word : `${student.name} (${word})`;
 }
 
 function cellsIn(grade: Grade): ReadonlyMap<string, number> {

@@ -5,10 +5,10 @@
  * the same list has the other spelling too.
  * Read next: named-entries.ts and extra-results.ts, which then compare names as they are.
  */
-import {SimilarIds} from '../people/lists/saved-ids';
-import {plainKey} from '../reports/formats/name-keys';
-import {EXTRAS} from './extras';
-import type {Policy} from './policy';
+import {SimilarIds} from '../inputs/lists/saved-ids';
+import {EXTRAS} from '../model/extras';
+import {plainKey} from '../model/name-keys';
+import type {Policy} from '../model/policy';
 import type {Named} from './named-entries';
 
 /** A list of points names one member of a group as 'team1 / s17'. */

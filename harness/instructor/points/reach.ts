@@ -17,6 +17,8 @@ import {definedFields} from '../../host/json';
 import {groupedBy} from '../../system/grouped-by';
 import type {HandIns} from '../journal/hand-ins';
 import {runsWithMembers} from '../journal/telling-runs';
+import {groupKey} from '../model/group-names';
+import type {Policy, StudentPolicy} from '../model/policy';
 import {areSamePeople} from '../people/declared-teams';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
@@ -24,10 +26,8 @@ import {classResolver} from '../people/resolver';
 import type {Resolver, TeamName} from '../people/resolver';
 import {findRosterExcuses} from '../people/roster-excuses';
 import type {Standing} from '../people/standings';
-import {groupKey} from '../reports/formats/group-names';
 import {hasEffect, resolveEntries} from './named-entries';
 import type {NamedEntry} from './named-entries';
-import type {Policy, StudentPolicy} from './policy';
 
 interface Members {
   readonly named: readonly Person[];

@@ -6,13 +6,7 @@
  */
 import {definedFields} from '../../host/json';
 import type {HandIn} from '../journal/hand-ins';
-
-export interface LabRefusal {
-  readonly lab: number;
-  readonly reason: string;
-  /** ISO 8601. Only a resubmission with a known time has it. */
-  readonly submittedAt?: string;
-}
+import type {LabRefusal} from '../model/lab-account';
 
 /** @param handIns one student's, in the order in which they were graded. */
 export function findRefusals(

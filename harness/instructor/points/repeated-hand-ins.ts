@@ -6,9 +6,9 @@
  * Read next: settle.ts; late-days.ts, which chooses among the hand-ins that remain.
  */
 import {handedInMs} from '../journal/hand-in-order';
+import type {HandedIn} from '../journal/hand-in-order';
+import type {Policy} from '../model/policy';
 import {isHandInLate} from './late-days';
-import type {HandedIn} from './late-days';
-import type {Policy} from './policy';
 import {chargesTypeErrors} from './type-penalty';
 
 /** @param handIns are in order of time. @param policy has the student's own due dates. */

@@ -9,7 +9,7 @@ import {listedProtection, protectedBy} from '../../scenario/protection';
 import {ruleOf} from '../../world/broken-rule';
 import {SAFETY_PROPERTIES} from '../../world/lab-failure';
 import type {FailureParts} from '../../world/lab-failure';
-import type {ScenarioGrade} from './grade';
+import type {ScenarioGrade} from '../model/grade';
 
 const PROPERTIES: readonly string[] = SAFETY_PROPERTIES;
 const UNLISTED_RULE = 'a rule that protects data';

@@ -12,13 +12,12 @@ import {labNumbered} from '../../scenario/labs';
 import {scorePart} from '../../scenario/points';
 import type {StepGain} from '../../scenario/points';
 import {findStepOfTest} from '../../scenario/test-step';
-import type {Told} from '../grader/engine/finding';
-import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
+import type {FormerLab, LabFound, RunFound, ScenarioFound, Told} from '../model/found';
+import {exactPoints, roundPoints} from '../model/grade';
+import type {BrokenLab, Capped, FunctionToFix, LabGrade, ScenarioGrade} from '../model/grade';
+import {revealOf, visibilityOf, worthOf} from '../model/policy';
+import type {Policy} from '../model/policy';
 import {listLastStage, withOnlyTests} from './earlier-stage';
-import {exactPoints, roundPoints} from './grade';
-import type {BrokenLab, Capped, FunctionToFix, LabGrade, ScenarioGrade} from './grade';
-import {revealOf, visibilityOf, worthOf} from './policy';
-import type {Policy} from './policy';
 import {inSafetyOrder} from './safety';
 import {sharesOf} from './shares';
 import {

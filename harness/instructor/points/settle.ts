@@ -7,22 +7,23 @@
  * Read next: settle-lab.ts, late-days.ts; docs/policy.md, which says the same to instructors.
  */
 import {definedFields} from '../../host/json';
-import {EXTRAS, gradedExtras} from './extras';
-import type {ExtraGrades, ExtraKind} from './extras';
 import type {FileTimesTest} from './file-times';
-import type {LabFound} from '../grader/found';
-import {pointsByHand, roundPoints, sumOf} from './grade';
-import type {Grade, LabGrade, OwnDueDate} from './grade';
-import type {Policy, StudentPolicy} from './policy';
 import type {Adjustment} from '../journal/acts';
 import {ownDueDates, withDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
+import type {HandedIn} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
-import type {LabAccount} from './lab-account';
+import {EXTRAS, gradedExtras} from '../model/extras';
+import type {ExtraGrades, ExtraKind} from '../model/extras';
+import type {LabFound} from '../model/found';
+import {pointsByHand, roundPoints, sumOf} from '../model/grade';
+import type {Grade, LabGrade, OwnDueDate} from '../model/grade';
+import type {LabAccount} from '../model/lab-account';
+import type {Policy, StudentPolicy} from '../model/policy';
 import {countLateDays} from './late-days';
-import type {HandedIn, LateDays} from './late-days';
+import type {LateDays} from './late-days';
 import {listAttempts} from './list-attempts';
 import {joinRepeatedHandIns} from './repeated-hand-ins';
 import {sharedLabGrade} from './settled-labs';

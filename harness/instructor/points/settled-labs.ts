@@ -5,11 +5,11 @@
  * not fail, so nobody may change a result.
  * Read next: settle-lab.ts; student-grade.ts.
  */
-import type {LabFound} from '../grader/found';
 import {CommonValues} from '../journal/common-values';
-import type {LabGrade} from './grade';
+import type {LabFound} from '../model/found';
+import type {LabGrade} from '../model/grade';
+import type {Policy} from '../model/policy';
 import {findMissingFiles, withMissingFiles} from './missing-files';
-import type {Policy} from './policy';
 import {labGrade} from './settle-lab';
 
 interface SettledLabs {

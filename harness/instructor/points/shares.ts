@@ -6,8 +6,8 @@
  * Promises: the shares of all scenarios of a lab add up to what the lab is worth.
  * Read next: docs/policy.md, "What a test is worth".
  */
-import type {Weights} from '../grader/found';
-import type {Policy} from './policy';
+import type {Weights} from '../model/found';
+import type {Policy} from '../model/policy';
 
 /** One scenario, as far as its points depend on it. */
 export interface Weighted {

@@ -5,7 +5,7 @@
  * Read next: staff-comments.ts.
  */
 import type {CommentAnchor} from '../journal/acts';
-import {plainText} from '../reports/formats/plain-text';
+import {plainText} from '../model/plain-text';
 
 export const STAFF_TEXT_LENGTH_MAX = 10_000;
 

@@ -8,8 +8,8 @@
  */
 import {definedFields} from '../../host/json';
 import {RULE_TABLE} from '../../rules/table';
-import type {BrokenLabFound, LabFound, RunFound, ScenarioFound} from '../grader/found';
-import type {ScenarioGrade} from './grade';
+import type {BrokenLabFound, LabFound, RunFound, ScenarioFound} from '../model/found';
+import type {ScenarioGrade} from '../model/grade';
 import {gradedForm} from './safety';
 
 type BothRuns = Pick<LabFound, 'lab' | 'scenarios' | 'brokenEarlier'>;

@@ -5,8 +5,8 @@
  * Read next: commands/moved-elsewhere.ts, which prints this.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {naming} from '../people/who-is-who';
-import type {LabGrade} from './grade';
+import type {LabGrade} from '../model/grade';
+import {naming} from '../people/name-list';
 import type {StudentPair} from './point-changes';
 
 /** Returns a line per lab whose points have moved because `stepPoints` has changed. */

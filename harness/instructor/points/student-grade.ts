@@ -4,20 +4,15 @@
  * Promises: a refusal and an error of the grader change no grade that stands, and both are said.
  * Read next: journal/versions.ts, for what was handed in when; settle.ts, for points.
  */
-import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {definedFields} from '../../host/json';
-import type {LabFound} from '../grader/found';
 import {withSources} from './account-sources';
 import type {FileTimesTest} from './file-times';
-import {roundPoints} from './grade';
-import type {Grade} from './grade';
 import {listOwnSections, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import type {FailureTexts} from './failure-texts';
-import {describePassedOver} from './lab-account';
 import {deadlineMs} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import type {People} from '../people/people';
@@ -35,6 +30,11 @@ import type {StaffEntries} from './staff-entries';
 import type {Witnesses} from './witnesses';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
+import type {LabFound} from '../model/found';
+import {roundPoints} from '../model/grade';
+import type {Grade} from '../model/grade';
+import {describePassedOver} from '../model/lab-account';
+import {waitsForSandbox} from '../model/sandbox-identity';
 
 /** A lab, and what it is worth in the course. */
 export interface ClassLab {

@@ -13,12 +13,12 @@
 import {definedFields} from '../../host/json';
 import {allLabs} from '../../scenario/labs';
 import type {LabPart} from '../../scenario/labs';
-import type {LabFound, ScenarioFound} from '../grader/found';
 import {versionsOf} from '../journal/versions';
+import type {LabFound, ScenarioFound} from '../model/found';
+import {roundPoints} from '../model/grade';
+import type {Grade, LabGrade} from '../model/grade';
+import type {Policy} from '../model/policy';
 import type {ClassGrades} from './class-grades';
-import {roundPoints} from './grade';
-import type {Grade, LabGrade} from './grade';
-import type {Policy} from './policy';
 import {labGrade} from './settle-lab';
 import {comesBefore, findRepeatedFailures} from './stand-in-runs';
 

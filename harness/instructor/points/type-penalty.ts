@@ -6,10 +6,11 @@
  * Read next: late-days.ts, which makes each choice; settle.ts.
  */
 import {handedInMs} from '../journal/hand-in-order';
-import {roundPoints} from './grade';
+import type {HandedIn} from '../journal/hand-in-order';
+import {roundPoints} from '../model/grade';
+import type {Policy} from '../model/policy';
 import {isHandInLate, lastPunctual} from './late-days';
-import type {HandedIn, LateDays} from './late-days';
-import type {Policy} from './policy';
+import type {LateDays} from './late-days';
 
 type Labs = readonly (readonly HandedIn[])[];
 

@@ -6,11 +6,11 @@
  * late rule, a lab waits if other undated work may count in place of her punctual work.
  * Read next: file-times.ts; settle.ts; commands/time-matters.ts, which lists the labs that wait.
  */
+import type {HandedIn} from '../journal/hand-in-order';
+import {lateRuleInWords} from '../model/late-rule';
+import type {Policy} from '../model/policy';
 import type {FileTimesTest} from './file-times';
 import {isHandInLate, lastPunctual, withoutWrongUploads} from './late-days';
-import type {HandedIn} from './late-days';
-import {lateRuleInWords} from './late-rule';
-import type {Policy} from './policy';
 import {typePenaltyFor} from './type-penalty';
 
 /** @param policy has the student's own due dates. */

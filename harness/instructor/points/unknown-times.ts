@@ -7,9 +7,9 @@
  */
 import {cameBeforeOwnDate} from '../journal/hand-in-times';
 import {versionsOf} from '../journal/versions';
+import type {Grade} from '../model/grade';
+import {dueDatesIn} from '../model/policy';
 import type {ClassGrades} from './class-grades';
-import type {Grade} from './grade';
-import {dueDatesIn} from './policy';
 
 export interface UnknownTime {
   readonly grade: Grade;

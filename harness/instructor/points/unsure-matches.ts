@@ -10,9 +10,9 @@ import type {ConfirmedItem} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import type {TeamPart} from '../people/declared-teams';
 import type {People} from '../people/people';
+import {studentLabel} from '../people/student-label';
 import {toItem} from './confirmations';
 import type {Doubt} from './confirmations';
-import {studentLabel} from './point-changes';
 import {teamIn} from './reach';
 
 export type MatchKind = 'by name alone' | 'by another lab';

@@ -14,13 +14,13 @@ import {UNREADABLE} from '../../scenario/fault-watch';
 import {LAB_FILES} from '../../submission/file-rule';
 import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
-import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
-import type {Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import type {Grade, LabGrade, ScenarioGrade, StaffComment} from '../model/grade';
+import {describePassedOver} from '../model/lab-account';
+import type {Attempt, LabAccount, StaffAccount} from '../model/lab-account';
+import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../model/sandbox-identity';
 import {needsMissingFile, UPLOAD_LACKS} from '../points/missing-files';
-import {describePassedOver} from '../points/lab-account';
-import type {Attempt, LabAccount, StaffAccount} from '../points/lab-account';
+import {hasBrokenFile, notLoaded} from '../points/not-loaded';
 import {gradedForm, withListedNames} from '../points/safety';
-import {hasBrokenFile, notLoaded} from './not-loaded';
 
 export interface StaffGrade extends Grade {
   /** True if the student's own words were left out. Her code must then be left out too. */

@@ -7,11 +7,11 @@
  * Read next: anonymous-grade.ts; html/class-view.ts.
  */
 import {definedFields} from '../../host/json';
+import type {Grade} from '../model/grade';
 import {PSEUDONYM} from '../people/anonymity';
 import {platformNameIn} from '../people/identity-keys';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import type {Grade} from '../points/grade';
 import {anonymizeFile, anonymizeGrade} from './anonymous-grade';
 import type {StaffGrade} from './anonymous-grade';
 import type {Matter} from './formats/report-maker';

@@ -7,7 +7,7 @@
  * Read next: points/stand-in-runs.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {BrokenLab, LabGrade} from '../points/grade';
+import type {BrokenLab, LabGrade} from '../model/grade';
 
 const LIST = new Intl.ListFormat('en-GB');
 

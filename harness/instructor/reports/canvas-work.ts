@@ -3,11 +3,11 @@
  *
  * Read next: formats/canvas-doubts.ts, which warns of it.
  */
+import type {Grade} from '../model/grade';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {findOpen} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
-import type {Grade} from '../points/grade';
 
 /** Each function asks about all labs if it is given none. */
 export interface CanvasWork {

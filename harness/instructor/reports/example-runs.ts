@@ -9,7 +9,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
-import type {ScenarioGrade} from '../points/grade';
+import type {ScenarioGrade} from '../model/grade';
 
 export interface ExampleRun
   extends Pick<ScenarioGrade, 'name' | 'title' | 'reason' | 'card' | 'picture'> {

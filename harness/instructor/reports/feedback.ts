@@ -7,15 +7,15 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {definedFields} from '../../host/json';
-import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../grader/sandbox/sandbox-identity';
+import {gradedExtras} from '../model/extras';
+import {pointsByHand, roundPoints, sumOf} from '../model/grade';
+import type {Grade, LabGrade, Lateness, ScenarioGrade, StaffComment} from '../model/grade';
+import type {Attempt, LabAccount} from '../model/lab-account';
+import type {Visibility} from '../model/policy';
+import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../model/sandbox-identity';
 import {withoutConfirmations} from '../points/confirmations';
-import {gradedExtras} from '../points/extras';
-import {pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {Grade, LabGrade, Lateness, ScenarioGrade, StaffComment} from '../points/grade';
-import type {Attempt, LabAccount} from '../points/lab-account';
-import type {Visibility} from '../points/policy';
+import {findAnswered, findMistakes} from '../points/own-mistakes';
 import {inSafetyOrder} from '../points/safety';
-import {findAnswered, findMistakes} from './mistakes';
 
 /** What is visible once the course is over: all but what stays hidden. */
 export const IN_THE_END: ReadonlySet<Visibility> =

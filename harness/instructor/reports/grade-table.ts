@@ -6,9 +6,9 @@
  */
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
-import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../points/extras';
-import {finalPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {Grade, LabGrade} from '../points/grade';
+import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../model/extras';
+import {finalPoints, pointsByHand, roundPoints, sumOf} from '../model/grade';
+import type {Grade, LabGrade} from '../model/grade';
 import {TOTALS_FILE} from './formats/totals-csv';
 import {describeRefusals, isKnownToHaveNothing} from './lab-states';
 import {listMissingFileSentences} from './missing-file-words';

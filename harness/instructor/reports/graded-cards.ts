@@ -15,7 +15,7 @@ import {definedFields} from '../../host/json';
 import {failedToLoad} from '../../scenario/outcome';
 import type {FailureReport, ScenarioResult} from '../../scenario/outcome';
 import {cut, escapeControls} from '../../world/text-layout';
-import type {Pictured} from '../grader/engine/failure-feedback';
+import type {ScenarioGrade} from '../model/grade';
 
 const SENTENCE_LENGTH_MAX = 700;
 const FACT_LENGTH_MAX = 240;
@@ -64,3 +64,5 @@ function recordRun(failure: FailureReport): string | undefined {
   const {packed} = packRuns([{timeline}], {...RECORDING_LIMITS, lastEvent: timeline.failedEvent!});
   return packed.length <= RECORDING_LIMITS.bytesMax ? packed : undefined;
 }
+
+export type Pictured = Pick<ScenarioGrade, 'picture' | 'recording'>;

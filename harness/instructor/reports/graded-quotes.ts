@@ -17,7 +17,7 @@ import type {ScenarioResult} from '../../scenario/outcome';
 import {withinFile} from '../../scenario/syntax-error';
 import type {GradedTexts} from '../../submission/checksum';
 import {PROGRAM_FOLDERS, isProgramFile} from '../../submission/file-rule';
-import type {LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
+import type {LabFound, ScenarioFound, SubmissionFound} from '../model/found';
 
 const SKELETON = 'skeleton/';
 const TYPE_ERROR_PLACE = /^([^:]+):(\d+)(?= TS)/;

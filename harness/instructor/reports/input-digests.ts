@@ -15,8 +15,8 @@ import {labTestFolders} from '../../parts/build';
 import {listKitFiles} from '../../parts/kit-files';
 import {computedOnce} from '../../system/computed-once';
 import {keptFolderBeside} from '../journal/kept-files';
+import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
-import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import type {LazyFile} from './formats/report-maker';
 
 const KIT_PLACES = [

@@ -5,7 +5,7 @@
  * Read next: points/refusals.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import type {Grade} from '../points/grade';
+import type {Grade} from '../model/grade';
 import {countMembers, isWaitingSender} from './senders';
 
 /** Over several labs, a student is in the first state that applies to any of them. */

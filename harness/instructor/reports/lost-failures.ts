@@ -4,7 +4,7 @@
  * Read next: points/failure-texts.ts.
  */
 import {FAILURES} from '../journal/failure-files';
-import {naming} from '../people/who-is-who';
+import {naming} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 
 export function notesOnLostFailures({grades, hasLostTexts}: ClassGrades): readonly string[] {

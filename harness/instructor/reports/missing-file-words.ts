@@ -3,7 +3,7 @@
  *
  * Read next: points/missing-files.ts, which finds them.
  */
-import type {LabGrade} from '../points/grade';
+import type {LabGrade} from '../model/grade';
 import {describeUpload} from '../points/missing-files';
 import type {BrokenNotice} from './broken-earlier';
 

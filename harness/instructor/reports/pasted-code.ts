@@ -3,7 +3,7 @@
  *
  * Read next: handout/pasted/find-pasted.ts; html/flags.ts.
  */
-import type {Grade} from '../points/grade';
+import type {Grade} from '../model/grade';
 
 /** Returns 'log.ts:3-40, terms.ts:1', or '' if there is no such code. */
 export function pastedPlaces({labs}: Grade): string {

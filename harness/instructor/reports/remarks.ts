@@ -8,12 +8,12 @@
 import {groupIntoProblems} from '../../report/problems';
 import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
-import {gradedExtras} from '../points/extras';
+import {gradedExtras} from '../model/extras';
 import type {
   Capped, Grade, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
-} from '../points/grade';
-import {gradedSymptom} from './graded-problems';
-import {courseMoment, freeTime} from '../points/lateness';
+} from '../model/grade';
+import {courseMoment, freeTime} from '../model/lateness';
+import {gradedSymptom} from '../points/graded-problems';
 import {needsUnwrittenCode} from '../points/missing-files';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';

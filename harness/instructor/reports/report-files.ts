@@ -9,13 +9,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {readCacheFile} from '../../system/cache-file.js';
 import {readFolder, statsOf} from '../../system/folder-entries';
-import type {Grade} from '../points/grade';
-import {fileNames} from './formats/plain-text';
+import type {Grade} from '../model/grade';
+import {fileNames} from '../model/plain-text';
 import {fileNamesOf} from './html/file-names';
 import {FORMER, OwnFiles} from './own-files';
 import {readRange} from './whole-files';
 
-/** Kits before 0.12.0 wrote this file, and journal/upgrade.ts takes it over. */
+/** Kits before 0.12.0 wrote this file, and reports/former-memory.ts takes it over. */
 export const MEMORY_FILE = 'memory.bin';
 export const MOVED_POINTS = 'moved-points.csv';
 /** Git ignores its ending. */

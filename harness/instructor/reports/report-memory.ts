@@ -8,14 +8,14 @@ import crypto from 'node:crypto';
 import {findAskedLabs, makeGivenLines, readGivenLines, sortGiven} from '../journal/given';
 import type {GivenEntry, GivenLine} from '../journal/given';
 import {journalFile} from '../journal/journal';
-import {listGivenUpgrades, readFormerMemory} from '../journal/upgrade';
+import type {Student} from '../model/grade';
 import {referToPerson} from '../people/find-student';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import type {Student} from '../points/grade';
 import {CanvasLabs, findChangedAt} from './canvas-labs';
 import type {GivenMarks, MarkOwner, ReportContext} from './formats/report-maker';
+import {listGivenUpgrades, readFormerMemory} from './former-memory';
 
 type Imported = NonNullable<GivenEntry['imported']>;
 

@@ -15,7 +15,7 @@ import {STAMP_FILE} from './report-files';
 export function stampText(grades: ClassGrades): string {
   const handIns = [...grades.people.owners.keys()]
     .map(({submission, at, grading}) => `${submission} ${at} ${grading?.at}`);
-  // An act of journal/upgrade.ts changes no report.
+  // An act of points/former-confirms.ts changes no report.
   const acts = grades.acts.filter(({origin}) => origin === undefined).map(({id}) => id);
   const facts = new Set([grades.run.at, ...acts, ...handIns]);
   for (const {at} of grades.journal?.doubts ?? []) facts.add(`doubt ${at}`);

@@ -6,13 +6,13 @@
  * Read next: own-files.ts; written-files.ts; input-digests.ts.
  */
 import {crc32} from 'node:zlib';
+import {SpentMemory} from '../journal/spent-memory';
 import {isJoined, isLazy, joinParts} from './formats/report-maker';
 import type {JoinedFile, LazyFile, ReportFile} from './formats/report-maker';
 import {locateReports} from './held-uploads';
 import type {Locate} from './held-uploads';
 import type {InputDigests} from './input-digests';
 import type {OwnFiles} from './own-files';
-import {SpentMemory} from './spent-memory';
 import {readRange} from './whole-files';
 import type {WrittenFiles, WrittenPart} from './written-files';
 

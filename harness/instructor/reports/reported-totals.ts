@@ -7,14 +7,14 @@
  * Read next: formats/grades-csv.ts; commands/rules-matters.ts.
  */
 import {definedFields} from '../../host/json';
+import {readGivenFile} from '../inputs/lists/given-file';
+import {ListMistake} from '../inputs/lists/list-mistake';
+import {Table} from '../inputs/lists/table';
 import type {MovedTotal} from '../journal/former-rules';
-import {readGivenFile} from '../people/lists/given-file';
-import {ListMistake} from '../people/lists/list-mistake';
-import {Table} from '../people/lists/table';
+import {plainCell} from '../model/plain-text';
 import type {ClassGrades} from '../points/class-grades';
 import {pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
-import {plainCell} from './formats/plain-text';
 import {locateReports} from './held-uploads';
 
 export const COMPARED_REPORT = 'grades.csv';

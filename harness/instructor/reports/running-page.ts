@@ -10,8 +10,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {pageUnderWay} from './html/html-report';
 import {classGradesIn} from '../points/class-grades';
-import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {CannotWrite, journalFile} from '../journal/journal';
+import type {RunStart, RunWatcher} from '../model/run-watcher';
 import {ownReports} from './report-files';
 import {REPORT_PAGE} from './reports';
 

@@ -4,8 +4,8 @@
  * Read next: anonymous-view.ts; lab-states.ts.
  */
 import {counted} from '../../world/text-layout';
-import {studentsOf} from '../points/grade';
-import type {Grade} from '../points/grade';
+import {studentsOf} from '../model/grade';
+import type {Grade} from '../model/grade';
 
 type Sender = Pick<Grade, 'isAnonymous' | 'isUnlisted' | 'student' | 'students'>;
 

@@ -7,10 +7,10 @@
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
+import {studentsOf} from '../model/grade';
+import type {Grade, LabAdjustment, StaffComment} from '../model/grade';
+import {describePassedOver} from '../model/lab-account';
 import {withoutConfirmations} from '../points/confirmations';
-import {studentsOf} from '../points/grade';
-import type {Grade, LabAdjustment, StaffComment} from '../points/grade';
-import {describePassedOver} from '../points/lab-account';
 import type {GroupUpload} from './formats/report-maker';
 import {isOfNewest} from './html/student/lab-tab';
 

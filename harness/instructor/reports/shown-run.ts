@@ -5,11 +5,11 @@
  * Read next: example-runs.ts; grader/engine/pictures.ts, which decides what is recorded.
  */
 import {labNumbered, needsOf} from '../../scenario/labs';
-import type {LabGrade, ScenarioGrade} from '../points/grade';
+import type {LabGrade, ScenarioGrade} from '../model/grade';
+import type {OwnMistake} from '../points/own-mistakes';
 import {putsDataAtRisk} from '../points/safety';
 import {readExampleRuns} from './example-runs';
 import type {ExampleRun} from './example-runs';
-import type {OwnMistake} from './mistakes';
 
 type Mistake = Pick<OwnMistake, 'id' | 'harm'>;
 

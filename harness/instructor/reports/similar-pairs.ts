@@ -9,13 +9,13 @@ import {stringify} from 'csv-stringify/sync';
 import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
+import {plainCell} from '../model/plain-text';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable} from '../points/confirmations';
 import {pairForStaff} from './anonymous-view';
 import type {Excerpt, Findings, PairFinding, PairSide} from './findings';
-import {plainCell} from './formats/plain-text';
 import type {Matter} from './formats/report-maker';
 import {findTeam, listShown} from './matters';
 

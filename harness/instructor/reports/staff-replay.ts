@@ -6,7 +6,7 @@
  * Read next: commands/course-replay.ts.
  */
 import {kitVersion, readToken, writeToken} from '../../scenario/token';
-import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ReportContext} from './formats/report-maker';
 
 const PLAIN_WORD = /^[A-Za-z0-9][\w.+@-]{0,199}$/;

@@ -5,8 +5,8 @@
  * Read next: scenario/step-points.ts; formats/groups.ts, whose groups have the other points.
  */
 import {stepGainInWords} from '../../scenario/step-point-words';
-import {roundPoints} from '../points/grade';
-import type {LabGrade} from '../points/grade';
+import {roundPoints} from '../model/grade';
+import type {LabGrade} from '../model/grade';
 
 /** A row's maximum is 0, because the tests' maxima already add up to the lab's. */
 export interface StepRow {

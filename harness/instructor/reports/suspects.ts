@@ -9,7 +9,7 @@ import {readPlaces, readSuspects, refineSuspects} from '../../report/failure-car
 import type {CodePlace} from '../../report/failure-card';
 import {isFrameLine} from '../../report/render-failure';
 import {GRADED_SUSPECTS_MAX} from '../../scenario/diagnosis';
-import type {FunctionToFix, LabGrade, ScenarioGrade} from '../points/grade';
+import type {FunctionToFix, LabGrade, ScenarioGrade} from '../model/grade';
 
 const NAMED_PLACE = /(?:\b[\w.]{1,80} \()?skeleton\/[\w./-]{1,200}:\d+/g;
 

@@ -10,9 +10,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {submissionsIn} from '../grader/intake/class-folder';
-import {Refused, take} from '../grader/intake/submission';
-import type {Submission} from '../grader/intake/submission';
 import {huntedLab} from '../handout/hunt/hunted-builds';
 import {root} from '../../host/register.js';
 import {findProgramLab} from '../../programs/own-language';
@@ -20,6 +17,9 @@ import {allLabs, folderOf, isSearched, warmUp} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import {listFilesDeep} from '../../system/folder-entries';
 import {isProgramSource} from '../../system/source-names';
+import {submissionsIn} from '../intake/class-folder';
+import {Refused, take} from '../intake/submission';
+import type {Submission} from '../intake/submission';
 import {commonMostFor, filePairsAmong, hashesOf, pairsAmong} from './comparison';
 import type {ComparisonOptions, Pair} from './comparison';
 import {documentFrom, hashesIn} from './document';

@@ -5,9 +5,9 @@
  * for a terminal and for a spreadsheet.
  * Read next: commands/similarity.ts.
  */
-import {oneLine} from '../reports/formats/plain-text';
 import {NO_VERDICT, pairsCsv, REGIONS_MAX, sharePercent} from '../reports/similar-pairs';
 import {alignColumns, counted} from '../../world/text-layout';
+import {oneLine} from '../model/plain-text';
 import type {Lines} from './regions';
 import type {SimilarityReport, SimilarPair} from './report';
 

@@ -4,7 +4,7 @@
  * Many archives do not say that their names are UTF-8. An unpacker then reads them in an older code
  * page, and `müller` becomes `m├╝ller`. Others write `m#U00fcller`.
  * Promises: a name that was read rightly stays as it is; one that cannot be repaired stays, too.
- * Read next: instructor/grader/intake/platforms/canvas.ts, where a number identifies the student.
+ * Read next: instructor/intake/platforms/canvas.ts, where a number identifies the student.
  */
 import {Buffer} from '../../host/surroundings';
 import {decodeAs, isUtf8} from '../../system/saved-text';

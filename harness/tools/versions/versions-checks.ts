@@ -7,10 +7,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {sandboxKey} from '../../instructor/grader/sandbox/sandbox-identity';
-import type {Grade} from '../../instructor/points/grade';
 import {samplesFolder} from '../../instructor/grader/make-samples';
 import {root} from '../../host/register.js';
+import type {Grade} from '../../instructor/model/grade';
+import {sandboxKey} from '../../instructor/model/sandbox-identity';
 import {run} from '../../system/run-command';
 import type {Program, Ran} from '../../system/run-command';
 import type {NodeBinary} from './versions-binaries';

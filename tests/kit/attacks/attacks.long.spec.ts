@@ -8,7 +8,7 @@
 import {expect} from 'chai';
 import {findDeno} from '../../../harness/instructor/grader/sandbox/deno';
 import type {SandboxOptions} from '../../../harness/instructor/grader/sandbox/sandbox';
-import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
+import type {Grade, SandboxReport} from '../../../harness/instructor/model/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';

@@ -8,7 +8,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import type {Grade, ScenarioGrade} from '../../../harness/instructor/points/grade';
+import type {Grade, ScenarioGrade} from '../../../harness/instructor/model/grade';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import type {Files} from './attack';
 import {Ground} from './ground';

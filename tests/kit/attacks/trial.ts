@@ -6,8 +6,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {findIn} from '../../../harness/instructor/grader/engine/grade-submission';
-import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {gradeAlone} from '../../../harness/instructor/points/grade-alone';
 import {KeptSandbox} from '../../../harness/instructor/grader/sandbox/kept-sandbox';
 import {CHECKER} from '../../../harness/instructor/grader/sandbox/limits';
@@ -16,6 +14,8 @@ import type {Sandbox, SandboxOptions} from '../../../harness/instructor/grader/s
 import type {Stage} from '../../../harness/instructor/grader/sandbox/stage';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
+import type {Grade, SandboxReport} from '../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';

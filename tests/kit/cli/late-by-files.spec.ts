@@ -1,7 +1,8 @@
 /** Who is told to be late, or not, by the times of files alone. */
 import {expect} from 'chai';
-import {notesOnLost, submissionsWithoutTime} from '../../../harness/instructor/people/who-is-who';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import {notesOnLost} from '../../../harness/instructor/people/who-is-who';
+import {submissionsWithoutTime} from '../../../harness/instructor/points/policy-notes';
 import {allLabs} from '../../../harness/scenario/labs';
 
 describe('times of files', () => {

@@ -1,8 +1,8 @@
 /** A stored term remembers for which work staff have accepted the dates of files. */
 import path from 'node:path';
 import {expect} from 'chai';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
 import {fixture} from './fixtures';

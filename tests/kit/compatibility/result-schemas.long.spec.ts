@@ -5,7 +5,7 @@ import path from 'node:path';
 import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {dueOn, printedBy, tickOnEachLook, TrialCourse} from '../course-folder/trial-course';
 import {problemsOf} from '../grade/reports/formats/grade-schema';
 import {releasedResultSchema} from './result-schemas';

@@ -6,7 +6,7 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {flotilla} from '../cli/run-flotilla';
 import {bySize} from '../full-size';
 import {shortGrading} from '../grade/run/short-grading';

@@ -7,9 +7,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {studentsOf} from '../../../harness/instructor/points/grade';
+import {studentsOf} from '../../../harness/instructor/model/grade';
 import {classGradesIn} from '../../../harness/instructor/points/class-grades';
-import {gatherFolder} from '../../../harness/instructor/journal/one-journal';
+import {gatherFolder} from '../../../harness/instructor/upkeep/one-journal';
 import {flotilla} from '../cli/run-flotilla';
 import {unpacked} from './fixtures';
 

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {flotilla} from '../cli/run-flotilla';
 import {casesToTest} from '../full-size';
 import {unpacked} from './fixtures';

@@ -12,8 +12,8 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {journalFile} from '../../../harness/instructor/journal/journal';
-import {historyIn} from '../../../harness/instructor/journal/undo';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {historyIn} from '../../../harness/instructor/upkeep/undo';
 import {bySize} from '../full-size';
 import {
   expectEqualOutcomes, follow, inOneDownload, oneAtATime, semesters,

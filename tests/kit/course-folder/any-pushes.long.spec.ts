@@ -7,7 +7,7 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import sinon from 'sinon';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {semesters} from './drawn-semester';
 import type {Semester} from './drawn-semester';
 import {randomRuns, SEED} from './random-runs';

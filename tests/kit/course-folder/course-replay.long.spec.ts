@@ -11,7 +11,7 @@ import {replayInResults} from '../../../harness/instructor/commands/grade-replay
 import type {ReplayRequest} from '../../../harness/instructor/commands/student-replay';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {staffReplayCommand} from '../../../harness/instructor/reports/staff-replay';
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

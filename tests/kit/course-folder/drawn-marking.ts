@@ -10,11 +10,11 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {journalFile} from '../../../harness/instructor/journal/journal';
-import {historyIn} from '../../../harness/instructor/journal/undo';
-import type {HistoryEntry} from '../../../harness/instructor/journal/undo';
 import type {
   DoubtChoice, EntryAddress, SubjectMarks,
 } from '../../../harness/instructor/marking/edits/protocol';
+import {historyIn} from '../../../harness/instructor/upkeep/undo';
+import type {HistoryEntry} from '../../../harness/instructor/upkeep/undo';
 import {git} from './course-clones';
 import {EMPTY, isSameValue, Knowledge} from './marking-laws';
 import type {Deed, Thing, Typed, Value} from './marking-laws';

@@ -1,6 +1,7 @@
 /** Entries keep their texts, points and disputes through undo, compact, forget and older kits. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -9,15 +10,14 @@ import {
 } from '../../../harness/instructor/course-folder/course-journal';
 import {newAct} from '../../../harness/instructor/journal/acts';
 import type {ActLine, MarkEntry} from '../../../harness/instructor/journal/acts';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
-import {historyIn} from '../../../harness/instructor/journal/undo';
 import {Changes} from '../../../harness/instructor/marking/changes';
 import {findStudent} from '../../../harness/instructor/people/find-student';
 import {RUBRIC} from '../../../harness/instructor/points/entries';
 import type {Entry, Subject} from '../../../harness/instructor/points/entries';
 import {StaffEntries} from '../../../harness/instructor/points/staff-entries';
 import {commentInWords} from '../../../harness/instructor/reports/remarks';
+import {historyIn} from '../../../harness/instructor/upkeep/undo';
 import {printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {expectSaved, makeEdit, TrialPage} from './trial-page';

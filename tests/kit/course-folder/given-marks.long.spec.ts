@@ -4,9 +4,9 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {
   appendGivenLines, makeGivenLines, readGivenLines,
 } from '../../../harness/instructor/journal/given';

@@ -9,16 +9,16 @@ import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdr
 import {policyEditedSince} from '../../../harness/instructor/commands/grade-options';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {findRepeatedNames} from '../../../harness/instructor/inputs/json-text';
+import {describeIgnoredWork} from '../../../harness/instructor/intake/misplaced-work';
+import {openLooseUploads} from '../../../harness/instructor/intake/uploads';
 import {HandIns} from '../../../harness/instructor/journal/hand-ins';
-import {withPlatformExport} from '../../../harness/instructor/people/lists/platform-export';
-import {describeIgnoredWork} from '../../../harness/instructor/grader/intake/misplaced-work';
-import {openLooseUploads} from '../../../harness/instructor/grader/intake/uploads';
-import {withRoster} from '../../../harness/instructor/people/lists/roster';
-import {withOwnNames} from '../../../harness/instructor/people/who-is-who';
+import type {Grade} from '../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import {withPlatformExport} from '../../../harness/instructor/people/rosters/platform-export';
+import {withRoster} from '../../../harness/instructor/people/rosters/roster';
 import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
-import type {Grade} from '../../../harness/instructor/points/grade';
-import {findRepeatedNames} from '../../../harness/instructor/points/json-text';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {withOwnNames} from '../../../harness/instructor/points/policy-notes';
 import {useVariables} from '../variables';
 import {dueOn, handedInOn, printedBy, TrialCourse} from './trial-course';
 

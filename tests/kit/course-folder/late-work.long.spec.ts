@@ -2,12 +2,13 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {runGrading} from '../../../harness/instructor/commands/grade';
 import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
 import {handInTimesCommand} from '../../../harness/instructor/commands/hand-in-times';
-import {compactJournal, writeJournal} from '../../../harness/instructor/journal/compact';
+import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../harness/instructor/journal/journal';
 import {readLines} from '../../../harness/instructor/journal/journal-lines';

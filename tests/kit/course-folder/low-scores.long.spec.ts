@@ -6,9 +6,9 @@ import {confirmItems} from '../../../harness/instructor/commands/course-confirm'
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
-import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
-import type {Taken} from '../../../harness/instructor/grader/intake/submission';
+import type {Taken} from '../../../harness/instructor/intake/submission';
+import type {LabFound, ScenarioFound} from '../../../harness/instructor/model/found';
 import {MISSING_FILE, UNREADABLE} from '../../../harness/scenario/fault-watch';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab, foundScenario} from '../grade/run/made-grades';

@@ -12,8 +12,8 @@ import {findAllMatters} from '../../../harness/instructor/commands/course-report
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {settledPoints} from '../../../harness/instructor/model/grade';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {settledPoints} from '../../../harness/instructor/points/grade';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';

@@ -1,6 +1,7 @@
 /** A mark remembers its submission, and is listed once other work counts. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -9,7 +10,6 @@ import {
   CourseJournal, currentGrades,
 } from '../../../harness/instructor/course-folder/course-journal';
 import {newAct} from '../../../harness/instructor/journal/acts';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import {findOutdatedMarks} from '../../../harness/instructor/marking/outdated-marks';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';

@@ -6,7 +6,7 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {doubtsAboutOwnTests} from '../../../harness/instructor/commands/run-checks';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {findLab} from '../../../harness/scenario/labs';
 import {dueOn, TrialCourse} from './trial-course';
 

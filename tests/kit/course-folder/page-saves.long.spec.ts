@@ -2,13 +2,13 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
-import {historyIn} from '../../../harness/instructor/journal/undo';
 import type {Conflict, EditAnswer} from '../../../harness/instructor/marking/edits/protocol';
+import {historyIn} from '../../../harness/instructor/upkeep/undo';
 import {expectClonesToMerge} from './course-clones';
 import {idOf, printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';

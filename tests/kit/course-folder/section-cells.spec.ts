@@ -1,10 +1,10 @@
 /** A cell of a class list may name several tutor groups, and a group's name may look like that. */
 import {expect} from 'chai';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import type {Policy} from '../../../harness/instructor/model/policy';
 import {isInSection} from '../../../harness/instructor/people/listed-sections';
 import {listGroupsIn} from '../../../harness/instructor/people/section-cells';
 import {viewOf} from '../../../harness/instructor/reports/html/class-view';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
-import type {Policy} from '../../../harness/instructor/points/policy';
 import {PLAIN} from '../grade/reports/formats/example-grades';
 
 const naming = (...names: readonly string[]): Policy =>

@@ -6,8 +6,8 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {listWithCount} from '../../../harness/instructor/exams/counted-points';
-import {submissionsIn} from '../../../harness/instructor/grader/intake/class-folder';
-import {withRoster} from '../../../harness/instructor/people/lists/roster';
+import {submissionsIn} from '../../../harness/instructor/intake/class-folder';
+import {withRoster} from '../../../harness/instructor/people/rosters/roster';
 import {feedbackOf} from '../../../harness/instructor/reports/feedback';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 

@@ -1,13 +1,13 @@
 /** Downloads of one student, a team's different uploads, and uploads of the wrong lab. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {BRIGHTSPACE} from '../../../harness/instructor/grader/intake/platforms/brightspace';
-import {MOODLE_DOWNLOAD} from '../../../harness/instructor/grader/intake/platforms/moodle';
-import type {PlatformEntry} from '../../../harness/instructor/grader/intake/platforms/platform';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
+import {BRIGHTSPACE} from '../../../harness/instructor/intake/platforms/brightspace';
+import {MOODLE_DOWNLOAD} from '../../../harness/instructor/intake/platforms/moodle';
+import type {PlatformEntry} from '../../../harness/instructor/intake/platforms/platform';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import {SettledNames} from '../../../harness/instructor/people/settled-names';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';

@@ -1,14 +1,14 @@
 /** Comments reach the right students, stand at the right lines, and never read as marks. */
 import {expect} from 'chai';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {newAct} from '../../../harness/instructor/journal/acts';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import {readActLines} from '../../../harness/instructor/journal/journal-lines';
-import type {StaffComment} from '../../../harness/instructor/points/grade';
+import type {StaffComment} from '../../../harness/instructor/model/grade';
 import {feedbackOf, revealed} from '../../../harness/instructor/reports/feedback';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import {printedBy} from './trial-course';

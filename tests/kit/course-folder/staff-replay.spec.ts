@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {replayInCourse} from '../../../harness/instructor/commands/course-replay';
 import {findGrade} from '../../../harness/instructor/commands/replay-choice';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import type {Grade, ScenarioGrade} from '../../../harness/instructor/points/grade';
+import type {Grade, ScenarioGrade} from '../../../harness/instructor/model/grade';
 import {staffReplayCommand} from '../../../harness/instructor/reports/staff-replay';
 import {kitVersion} from '../../../harness/scenario/token';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

@@ -7,7 +7,7 @@ import {writeSheet} from '../../../harness/instructor/commands/course-sheet';
 import type {SheetOptions} from '../../../harness/instructor/commands/course-sheet';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import type {SheetReading} from '../../../harness/instructor/marking/sheet-changes';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {printedBy, TrialCourse} from './trial-course';
 
 export const REVIEW = 'Code review (of 5)';

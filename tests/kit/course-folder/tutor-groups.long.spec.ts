@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
-import type {RunWatcher} from '../../../harness/instructor/grader/grade-class';
+import type {RunWatcher} from '../../../harness/instructor/model/run-watcher';
 import {
   TrialCourse, dueOn, gradeWithFake, handedInOn, idOf, printedBy, tickOnEachLook,
 } from './trial-course';

@@ -3,15 +3,15 @@ import path from 'node:path';
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import sinon from 'sinon';
+import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
-import {compactJournal} from '../../../harness/instructor/journal/compact';
+import {gradebookPoints} from '../../../harness/instructor/model/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {classGradesInFolder} from '../../../harness/instructor/points/class-grades';
 import type {ClassGrades} from '../../../harness/instructor/points/class-grades';
-import {gradebookPoints} from '../../../harness/instructor/points/grade';
-import type {Grade} from '../../../harness/instructor/points/grade';
 import {flotilla} from '../cli/run-flotilla';
 import {
   dueOn, emailOf, gradeWithFake, handedInOn, printedBy, tickOnEachLook, TrialCourse,

@@ -5,7 +5,7 @@ import path from 'node:path';
 import {tourTable} from '../../../harness/instructor/commands/sample-tour';
 import {makeSamples} from '../../../harness/instructor/grader/make-samples';
 import {lastPolicyIn} from '../../../harness/instructor/journal/last-policy';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';

@@ -7,19 +7,19 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade, LabGrade} from '../../../harness/instructor/points/grade';
-import {submissionsIn} from '../../../harness/instructor/grader/intake/class-folder';
-import type {Submission} from '../../../harness/instructor/grader/intake/submission';
 import {
   isSampleGradedOn, SAMPLE_LABS, samplesFolder,
 } from '../../../harness/instructor/grader/make-samples';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {gradeTable} from '../../../harness/instructor/reports/grade-table';
 import {rankClassMistakes} from '../../../harness/instructor/reports/mistakes';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions} from '../../../harness/instructor/grader/grade-class';
 import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/instructor/reports/reports';
 import {root} from '../../../harness/host/register.js';
+import {submissionsIn} from '../../../harness/instructor/intake/class-folder';
+import type {Submission} from '../../../harness/instructor/intake/submission';
+import type {Grade, LabGrade} from '../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {releasedResultSchema} from '../compatibility/result-schemas';

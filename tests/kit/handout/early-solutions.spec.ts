@@ -7,8 +7,8 @@ import type {AdvisedRelease, Releasing} from '../../../harness/instructor/comman
 import {writeCourseRelease, writeHandout} from '../../../harness/instructor/commands/release-words';
 import {carriedChoice, listNamedLabs} from '../../../harness/instructor/handout/carried-choice';
 import {choose, huntedIn} from '../../../harness/instructor/handout/choice';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
-import type {Policy} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import type {Policy} from '../../../harness/instructor/model/policy';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {shippedLabs} from '../shipped-labs';
 

@@ -7,8 +7,6 @@ import path from 'node:path';
 import {unzipSync} from 'fflate';
 import {finishUpdate} from '../../../harness/cli/finish-update.js';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {take} from '../../../harness/instructor/grader/intake/submission';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {remarksOn} from '../../../harness/instructor/reports/remarks';
 import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
 import type {AskedChoice} from '../../../harness/instructor/handout/carried-choice';
@@ -17,6 +15,8 @@ import type {NextRelease} from '../../../harness/instructor/handout/next-release
 import {listReleases, readLastRelease} from '../../../harness/instructor/handout/releases';
 import {beginAt, writeCopy, writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {root} from '../../../harness/host/register.js';
+import {take} from '../../../harness/instructor/intake/submission';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, runBy, standingFrom} from '../grade/run/made-grades';

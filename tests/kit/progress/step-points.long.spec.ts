@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {weightsOf} from '../../../harness/instructor/grader/engine/lab-found';
-import type {LabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
+import type {LabFound, ScenarioFound} from '../../../harness/instructor/model/found';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import type {Policy} from '../../../harness/instructor/model/policy';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
-import type {Policy} from '../../../harness/instructor/points/policy';
 import {labGrade} from '../../../harness/instructor/points/settle-lab';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {overviewLines} from '../../../harness/progress/progress-lines';

@@ -5,11 +5,11 @@ import os from 'node:os';
 import path from 'node:path';
 import {withDeclaredTeams, withListedStudents}
   from '../../../harness/instructor/course-folder/exam-students';
-import type {Submission} from '../../../harness/instructor/grader/intake/submission';
 import {examWithSheets, writeExam} from '../../../harness/instructor/exams/exam';
 import {examineesAmong} from '../../../harness/instructor/exams/examinees';
 import {readKeptExam, refuseChangedSheets} from '../../../harness/instructor/exams/kept-exam';
 import {marksOf} from '../../../harness/instructor/exams/marks';
+import type {Submission} from '../../../harness/instructor/intake/submission';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {madeQuestion} from './made-question';
 

@@ -1,7 +1,7 @@
 /** An exam runs on the compiled files of a lab that the course has left out. */
 import {expect} from 'chai';
 import {askClass} from '../../../harness/instructor/exams/ask-class';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';

@@ -1,9 +1,9 @@
 /** No two sheets of an exam have the same question, or the instructor is told. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Submission} from '../../../harness/instructor/grader/intake/submission';
 import type {askClass} from '../../../harness/instructor/exams/ask-class';
 import {askEachAnother, situationIn} from '../../../harness/instructor/exams/unshared-questions';
+import type {Submission} from '../../../harness/instructor/intake/submission';
 import {madeQuestion} from './made-question';
 
 /** Each student draws the first two questions of their own list that are not taken. */

@@ -1,6 +1,6 @@
 /** Problems follow the five sentences of harness/report/order-of-problems.ts. */
 import {expect} from 'chai';
-import {gradedSymptom} from '../../../harness/instructor/reports/graded-problems';
+import {gradedSymptom} from '../../../harness/instructor/points/graded-problems';
 import {putCauseFirst} from '../../../harness/report/order-of-problems';
 import {findProblems, groupIntoProblems, resultSymptom} from '../../../harness/report/problems';
 import type {Problem, Symptom} from '../../../harness/report/problems';

@@ -4,8 +4,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {tasksOf} from '../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
-import {readPolicy} from '../../../harness/instructor/points/policy-file';
 import {kitDigest} from '../../../harness/instructor/grader/kit-digest';
 import {digestFrom} from '../../../harness/instructor/grader/verdicts/spec-digest';
 import {
@@ -13,6 +11,8 @@ import {
 } from '../../../harness/instructor/handout/course-test-files';
 import {writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {labsAsked} from '../../../harness/instructor/commands/grade-options';
+import {readPolicy} from '../../../harness/instructor/inputs/policy-file';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {courseTestsFolder, useCourseTests} from '../../../harness/scenario/course-tests';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {Registry, registry} from '../../../harness/scenario/registry';

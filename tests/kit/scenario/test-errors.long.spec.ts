@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import {ControlFailed} from '../../../harness/instructor/grader/control-result';
-import type {Grade} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {revealed} from '../../../harness/instructor/reports/feedback';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {EditedKit} from '../compatibility/manual/edited-kit';

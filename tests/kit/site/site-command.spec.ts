@@ -108,7 +108,7 @@ describe('a site', () => {
   });
 
   it('bundles no file of the instructor\'s', () => {
-    for (const file of ['reference/log.ts', 'harness/instructor/points/policy.ts']) {
+    for (const file of ['reference/log.ts', 'harness/instructor/model/policy.ts']) {
       expect(() => refuseInstructorsCode([path.join(root, file)])).to.throw(file);
     }
   });

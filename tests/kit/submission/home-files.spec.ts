@@ -4,7 +4,7 @@ import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {take} from '../../../harness/instructor/grader/intake/submission';
+import {take} from '../../../harness/instructor/intake/submission';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {submissionWarnings} from '../../../harness/submission/home-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {finishUpdate} from '../../../harness/cli/finish-update.js';
-import {take} from '../../../harness/instructor/grader/intake/submission';
+import {take} from '../../../harness/instructor/intake/submission';
 import {readFolderDeep} from '../../../harness/system/folder-entries';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../harness/system/write-files';

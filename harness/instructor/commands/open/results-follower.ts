@@ -13,7 +13,7 @@ import {FolderInUse} from '../../../system/folder-lock';
 import {startKitThread} from '../../../system/kit-thread';
 import {conflictedCopies} from '../../course-folder/sharing';
 import type {GivenLine} from '../../journal/given';
-import {listGivenUpgrades} from '../../journal/upgrade';
+import {listGivenUpgrades} from '../../reports/former-memory';
 import {holdUploads, releaseUploads} from '../../reports/held-uploads';
 import {areReportsBehind} from '../../reports/report-stamp';
 import type {CourseState, LiveCourse} from './live-course';

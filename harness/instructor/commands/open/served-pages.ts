@@ -7,15 +7,15 @@
  */
 import {computedOnce} from '../../../system/computed-once';
 import {markingScript, markingStyle} from '../../marking/page-script';
-import type {Grade} from '../../points/grade';
+import type {Grade} from '../../model/grade';
 import {findMarkedLabs} from '../../points/marked-by-hand';
 import {findOpenFlags} from '../../reports/html/flags';
-import {listUsedItems} from '../../points/rubric-use';
 import {Findings} from '../../reports/findings';
 import {pagesOnDemand} from '../../reports/html/html-report';
 import type {DrawnPage} from '../../reports/html/html-report';
 import {withServedScript} from '../../reports/html/page';
 import {similarPage} from '../../reports/html/similar-page';
+import {listUsedItems} from '../../reports/rubric-use';
 import {listStandingPairs, SIMILAR_PAGE} from '../../reports/similar-pairs';
 import {reportedCourse} from '../course-reports';
 import type {CourseState} from './live-course';

@@ -3,16 +3,16 @@
  *
  * Promises: a file that was handed in is never replaced, as in the copy. Failures on these files
  * are reported in full, because the student has the same builds.
- * Read next: grade-submission.ts; points/left-out-labs.ts.
+ * Read next: grade-submission.ts; model/left-out-labs.ts.
  */
 import {sealedBuild} from '../../handout/sealed/sealed-build';
 import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
-import {leftOutLabs} from '../../points/left-out-labs';
-import type {Policy} from '../../points/policy';
+import {leftOutLabs} from '../../model/left-out-labs';
+import type {Policy} from '../../model/policy';
+import {isAsGiven} from '../../model/untouched';
 import type {Stage} from '../sandbox/stage';
-import {isAsGiven} from './untouched';
 
 export class CompiledLabs {
   /** The files that the grader supplies: 'network.ts'. */

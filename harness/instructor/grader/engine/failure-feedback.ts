@@ -3,19 +3,18 @@
  *
  * Promises: their code is reached only through the part's declaration, so a change to it regrades
  * nobody. If it throws or does not load, the verdict stays.
- * Read next: ../../reports/failure-feedback.ts, which implements it.
+ * Read next: ../full-feedback.ts, which implements it.
  */
 import {loadService} from '../../../parts/all-parts';
 import type {ScenarioResult} from '../../../scenario/outcome';
 import type {GradedTexts} from '../../../submission/checksum';
 import {cut, escapeControls} from '../../../world/text-layout';
-import type {ScenarioGrade} from '../../points/grade';
-import type {SubmissionFound} from '../found';
+import type {SubmissionFound} from '../../model/found';
+import type {ScenarioGrade} from '../../model/grade';
+import type {Pictured} from '../../reports/graded-cards';
 import type {functionToFixOn} from './suspected-function';
 
 const ERROR_LENGTH_MAX = 1_000;
-
-export type Pictured = Pick<ScenarioGrade, 'picture' | 'recording'>;
 
 export interface FailureFeedback {
   text(result: ScenarioResult): string;

@@ -12,23 +12,18 @@ import {RULE_TABLE} from '../../../rules/table';
 import {cut, escapeControls} from '../../../world/text-layout';
 import type {FailureReport, ScenarioResult, Verdict} from '../../../scenario/outcome';
 import {formOf, ruleOf} from '../../../world/broken-rule';
-import type {Cause, ScenarioGrade} from '../../points/grade';
+import type {Told} from '../../model/found';
+import type {Cause, ScenarioGrade} from '../../model/grade';
 import {withListedNames} from '../../points/safety';
-import type {RunFound} from '../found';
+import type {Pictured} from '../../reports/graded-cards';
 import type {Difference} from './confirm';
 import {safeFeedback} from './failure-feedback';
-import type {Pictured} from './failure-feedback';
 import type {Task} from './tasks';
 
 /** Characters of a reason. It may quote what code threw, which may be anything. */
 const REASON_MOST = 1_000;
 const LACKS_MEMBER = 'This test needs a method or field that you added to a class of an earlier ' +
   'lab. The correct version of that lab cannot keep it, so ask the staff to check these points.';
-
-/** What a failure tells. */
-export type Told = Pick<RunFound,
-  'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'card' |
-  'picture' | 'recording' | 'isLucky' | 'lacksMember' | 'mayLackChange'>;
 
 /** What a run may tell, and what the grader itself saw in it. */
 export interface Seen {

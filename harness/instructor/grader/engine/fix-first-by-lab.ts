@@ -6,7 +6,7 @@
  * Read next: suspected-function.ts, which searches; grade-submission.ts.
  */
 import type {Lab} from '../../../scenario/labs';
-import type {FunctionToFix} from '../../points/grade';
+import type {FunctionToFix} from '../../model/grade';
 import type {Stage} from '../sandbox/stage';
 import {safeFeedback} from './failure-feedback';
 import type {Finding} from './finding';

@@ -9,18 +9,8 @@ import type {BatchEffects, Effect} from '../../../host/box';
 import {LACKING_IN_DENO, VERSION_GAPS, describeGap} from '../../../host/version-gaps';
 import type {VersionGap} from '../../../host/version-gaps';
 import {WrongUse} from '../../../system/wrong-use';
-
-const ADVICE = 'Grade it with the newest Node.js';
-
-/** Journals store this, so its names must stay (../slip-codes.ts). */
-export interface OtherNodeCode {
-  readonly kind: 'needs other node';
-  readonly feature: string;
-  /** The runtime that lacks the feature: 'Deno', or Node.js with its version. */
-  readonly runtime: string;
-  /** The major version of Node.js that has the feature. */
-  readonly nodeVersion: number;
-}
+import {describeOtherNode} from '../../model/other-node';
+import type {OtherNodeCode} from '../../model/other-node';
 
 /** Other submissions can still be graded. */
 export class NeedsOtherNode extends WrongUse {
@@ -32,17 +22,6 @@ export class NeedsOtherNode extends WrongUse {
     super(describeOtherNode(slipCode));
     this.slipCode = slipCode;
   }
-}
-
-export function describeOtherNode({feature, runtime, nodeVersion}: OtherNodeCode): string {
-  const place = runtime === 'Deno' ? ', in a sandbox of tier 1 or 2' : '';
-  return `the submission uses ${feature}, which ${runtime} lacks. ` +
-    `${ADVICE} ${nodeVersion}${place}`;
-}
-
-/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
-export function asksForOtherNode(slip: string): boolean {
-  return slip.includes(ADVICE);
 }
 
 export class GapWatch {

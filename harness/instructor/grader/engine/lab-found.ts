@@ -8,10 +8,10 @@
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
 import {findStepOfTest} from '../../../scenario/test-step';
-import {withoutText} from '../found';
-import type {BrokenLabFound, LabFound, RunFound, ScenarioFound, Weights} from '../found';
-import type {FunctionToFix} from '../../points/grade';
-import {worthByDefault} from '../../points/policy';
+import {withoutText} from '../../model/found';
+import type {BrokenLabFound, LabFound, RunFound, ScenarioFound, Weights} from '../../model/found';
+import type {FunctionToFix} from '../../model/grade';
+import {worthByDefault} from '../../model/policy';
 import type {Finding} from './finding';
 import {didBetterOnOwn, labsFailedDirectly} from './stand-ins';
 

@@ -11,8 +11,8 @@
  */
 import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
-import type {Policy} from '../../points/policy';
-import type {BrokenLabFound} from '../found';
+import type {BrokenLabFound} from '../../model/found';
+import type {Policy} from '../../model/policy';
 import type {CompiledLabs} from './compiled-labs';
 import type {Finding} from './finding';
 import {LOOPS_FOR_PROOF} from './known-loops';

@@ -12,7 +12,7 @@ import type {Lab} from '../../../scenario/labs';
 import {ruleOf} from '../../../world/broken-rule';
 import {cut, escapeControls} from '../../../world/text-layout';
 import {programFailure} from '../../../world/world-failures';
-import type {Policy} from '../../points/policy';
+import type {Policy} from '../../model/policy';
 import type {NotBuilt, ProgramStage} from '../sandbox/program-stage';
 import type {Finding} from './finding';
 import {LimitWatch} from './limit-watch';

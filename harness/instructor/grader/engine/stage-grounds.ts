@@ -8,7 +8,7 @@ import type {ProcessHostOptions} from '../../../host/process-host';
 import {ServedTests} from '../../../scenario/served-tests';
 import type {AskingHost} from '../../../scenario/served-tests';
 import type {ServedStudentTests} from '../../../scenario/student-tests';
-import type {Policy} from '../../points/policy';
+import type {Policy} from '../../model/policy';
 import type {Stage} from '../sandbox/stage';
 import type {GapWatch} from './gap-watch';
 import {LimitWatch, watchHost} from './limit-watch';

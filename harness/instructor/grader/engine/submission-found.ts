@@ -2,19 +2,19 @@
  * Puts together what is kept of one submission: its files, its type errors and its labs' results.
  *
  * Promises: it can be called at any moment of a grading, and changes nothing.
- * Read next: lab-found.ts, which does this for one lab; ../found.ts, which has the types.
+ * Read next: lab-found.ts, which does this for one lab; model/found.ts, which has the types.
  */
 import {definedFields} from '../../../host/json';
 import {kitBuild} from '../../../parts/build';
 import {checksumOf} from '../../../submission/checksum';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
-import type {SandboxReport, Times} from '../../points/grade';
-import type {LabFound, SubmissionFound} from '../found';
-import type {Taken} from '../intake/submission';
+import type {Taken} from '../../intake/submission';
+import type {LabFound, SubmissionFound} from '../../model/found';
+import type {SandboxReport, Times} from '../../model/grade';
+import {labFilesOf} from '../../model/lab-files';
 import type {KnownVerdicts} from '../verdicts/known-verdicts';
 import {safeFeedback} from './failure-feedback';
 import type {FixFirstByLab} from './fix-first-by-lab';
-import {labFilesOf} from './lab-files';
 import {labFound} from './lab-found';
 import type {LabStates} from './lab-states';
 

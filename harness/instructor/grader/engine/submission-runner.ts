@@ -10,7 +10,8 @@ import type {NamedLanguage} from '../../../programs/languages';
 import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
 import {computedOnce} from '../../../system/computed-once';
-import type {Taken} from '../intake/submission';
+import type {Taken} from '../../intake/submission';
+import {isUntouchedFrom} from '../../model/untouched';
 import {ProgramStage} from '../sandbox/program-stage';
 import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
@@ -32,7 +33,6 @@ import {withNewer} from './stand-ins';
 import {testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {hasUnkeptChange} from './unkept-changes';
-import {isUntouchedFrom} from './untouched';
 
 export interface RunnerOptions extends GroundsOptions {
   /** The cache of verdicts. Without it every task is run, and no verdict is kept. */

@@ -11,8 +11,8 @@ import type {ScenarioDefinition} from '../../../scenario/definition';
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
 import {weighTests} from '../../handout/snapshot-tests';
-import {gradesSnapshots} from '../../points/left-out-labs';
-import type {Policy} from '../../points/policy';
+import {gradesSnapshots} from '../../model/left-out-labs';
+import type {Policy} from '../../model/policy';
 
 export interface Task {
   readonly lab: Lab;

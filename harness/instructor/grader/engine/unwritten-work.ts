@@ -9,8 +9,8 @@ import type TypeScript from 'typescript';
 import {findInSource} from '../../../host/parsed-source';
 import type {Parser} from '../../../host/parsed-source';
 import type {Lab, LabPart} from '../../../scenario/labs';
+import {firstLabWith} from '../../model/lab-files';
 import type {Finding} from './finding';
-import {firstLabWith} from './lab-files';
 
 interface PartRun {
   /** These are the part's findings on the student's own files. */

@@ -11,7 +11,7 @@ import path from 'node:path';
 import {COUNTERS_ENDING, countersIfCheap} from '../../../host/instrumenter/cached-counters';
 import {compile} from '../../../host/register.js';
 import {removeFolder} from '../../../system/remove-folder.js';
-import {firstLabWith} from '../engine/lab-files';
+import {firstLabWith} from '../../model/lab-files';
 import {capture} from './captured';
 import type {Captured} from './captured';
 import type {Mount} from './confinement';

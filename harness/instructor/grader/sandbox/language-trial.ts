@@ -14,13 +14,13 @@ import type {Versions} from '../../../programs/versions';
 import type {Lab} from '../../../scenario/labs';
 import {isProgramSource} from '../../../system/source-names';
 import {WrongUse} from '../../../system/wrong-use';
-import {worthOf} from '../../points/policy';
-import type {Policy} from '../../points/policy';
+import {worthOf} from '../../model/policy';
+import type {Policy} from '../../model/policy';
+import {forbidsPrograms} from '../../model/sandbox-identity';
 import {ProgramStage, readSources} from './program-stage';
 import type {NotBuilt} from './program-stage';
 import {findSandbox} from './sandbox';
 import type {Sandbox, SandboxOptions} from './sandbox';
-import {forbidsPrograms} from './sandbox-identity';
 import {DEFAULT_JDK_PACKAGE, chooseJdkPackage, oldestJdkToInstall} from './system-jdk';
 
 const LINES_SHOWN = 8;

@@ -7,7 +7,7 @@
  * Read next: ../engine/suspected-function.ts, which names its questions; store.ts.
  */
 import type {Lab} from '../../../scenario/labs';
-import type {FunctionToFix} from '../../points/grade';
+import type {FunctionToFix} from '../../model/grade';
 import {placeName} from './names';
 import type {Circumstances} from './names';
 import {VerdictStore} from './store';

@@ -9,8 +9,8 @@
  * Read next: names.ts, for what a verdict depends on; store.ts; ../engine/grade-submission.ts.
  */
 import type {Lab} from '../../../scenario/labs';
+import {withoutText} from '../../model/found';
 import type {Finding} from '../engine/finding';
-import {withoutText} from '../found';
 import {withFewPictures} from '../engine/pictures';
 import type {Task} from '../engine/tasks';
 import {KnownAdvice} from './known-advice';

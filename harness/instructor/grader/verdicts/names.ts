@@ -13,10 +13,10 @@ import type {Languages} from '../../../programs/languages';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {entryFiles, followImports} from '../../../scenario/own-imports';
-import {asOwnFiles, firstLabWith, isInElective} from '../engine/lab-files';
+import {asOwnFiles, firstLabWith, isInElective} from '../../model/lab-files';
+import {sandboxKey} from '../../model/sandbox-identity';
+import type {SandboxIdentity} from '../../model/sandbox-identity';
 import type {Task} from '../engine/tasks';
-import {sandboxKey} from '../sandbox/sandbox-identity';
-import type {SandboxIdentity} from '../sandbox/sandbox-identity';
 import {specDigest} from './spec-digest';
 import {electiveDigest} from './verdict-files';
 

@@ -12,40 +12,18 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {isFolder} from '../../../system/held-files.js';
-import {removeFolder, removeNow} from '../../../system/remove-folder.js';
+import {removeFolder} from '../../../system/remove-folder.js';
+import {removeVerdicts} from '../../model/verdicts-folder';
 import type {Finding} from '../engine/finding';
 
 /** A finding, whoever's it is. */
 export type Verdict = Omit<Finding, 'task'>;
 
-/** The folder of verdicts in one of results. */
-export const VERDICTS = 'verdicts';
-
 const CHECK_CHARACTERS = 16;
-const KIT_FOLDER = /^[\da-f]{12}$/;
-const OWN_FILE = /^\d+-[\da-f]{32}(-advice)?\.(jsonl$|lock)/;
 
 /** Removes what another kit has found: no name of today's can be the name of such a verdict. */
 export function forgetOtherKits(folder: string, rooms: string): void {
   removeVerdicts(folder, kitFolder(rooms));
-}
-
-/** The names of the kit's files and folders are digests. Any others stay. */
-export function removeVerdicts(folder: string, keptKit?: string): void {
-  if (!isFolder(folder)) return;
-  for (const kit of fs.readdirSync(folder)) {
-    const place = path.join(folder, kit);
-    if (kit === keptKit || !KIT_FOLDER.test(kit) || !isFolder(place)) continue;
-    for (const name of fs.readdirSync(place)) {
-      if (OWN_FILE.test(name)) removeNow(path.join(place, name));
-    }
-    removeIfEmpty(place);
-  }
-  removeIfEmpty(folder);
-}
-
-function removeIfEmpty(folder: string): void {
-  if (fs.readdirSync(folder).length === 0) removeFolder(folder);
 }
 
 function kitFolder(rooms: string): string {

@@ -7,7 +7,7 @@
  */
 import {counted} from '../../../world/text-layout';
 import type {ActLine} from '../../journal/acts';
-import {oneLine} from '../../reports/formats/plain-text';
+import {oneLine} from '../../model/plain-text';
 import {nameMarker} from '../marking-words';
 import {isOnOtherWork} from '../outdated-marks';
 import {isSameValue} from './entry-values';

@@ -7,8 +7,8 @@
  */
 import crypto from 'node:crypto';
 import {groupedBy} from '../../../system/grouped-by';
+import {earnedPoints, settledPoints} from '../../model/grade';
 import type {Side} from '../../points/entries';
-import {earnedPoints, settledPoints} from '../../points/grade';
 import {findTogetherIdOfSide} from '../../points/made-together';
 import {findSuppliedWork} from '../../points/supplied-work';
 import type {Changes} from '../changes';

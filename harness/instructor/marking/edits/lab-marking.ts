@@ -4,10 +4,10 @@
  * Promises: nothing is written. The description of a lab reads no student's files.
  * Read next: protocol.ts; save-edit.ts.
  */
+import {settledPoints} from '../../model/grade';
+import {oneLine} from '../../model/plain-text';
 import {listTutorGroupsOf} from '../../people/listed-sections';
-import {settledPoints} from '../../points/grade';
 import {isAnonymous} from '../../reports/anonymous-view';
-import {oneLine} from '../../reports/formats/plain-text';
 import {listSheetMistakes} from '../sheet-mistakes';
 import {sortForMarking} from '../sheet-students';
 import {listDoubts} from './doubts';

@@ -3,9 +3,9 @@
  *
  * Read next: points/entries.ts; conflicts.ts, which compares an entry with what a marker saw.
  */
+import {earnedPoints} from '../../model/grade';
 import type {Address, Entry as StoredEntry, Side} from '../../points/entries';
 import {findSlot} from '../../points/entries';
-import {earnedPoints} from '../../points/grade';
 import {readTyped, withoutEscapes} from '../../points/typed-text';
 import {takesComments, withSign} from './entry-values';
 import type {MarkedLab, Owner} from './marked-lab';

@@ -8,8 +8,8 @@
  */
 import {withoutConfirmations} from '../../points/confirmations';
 import {findMarkedLabs} from '../../points/marked-by-hand';
+import {notLoaded} from '../../points/not-loaded';
 import {labState} from '../../reports/lab-states';
-import {notLoaded} from '../../reports/not-loaded';
 import type {MarkedLab, StudentOwner} from './marked-lab';
 
 export interface UnmarkedRule {

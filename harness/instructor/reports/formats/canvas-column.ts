@@ -6,8 +6,8 @@
  * Read next: cells.ts, which decides each cell; ../canvas-labs.ts; canvas-doubts.ts.
  */
 import {allLabs} from '../../../scenario/labs';
-import type {Grade} from '../../points/grade';
-import {worthOf} from '../../points/policy';
+import type {Grade} from '../../model/grade';
+import {worthOf} from '../../model/policy';
 import type {MatterItem} from '../matters';
 import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
 import {surePoints} from './match-students';

@@ -7,13 +7,14 @@
  * Read next: canvas-column.ts; upload.ts; moodle.ts.
  */
 import {allLabs} from '../../../scenario/labs';
+import {areSimilarIds, canvasNumber, lessChangedId} from '../../inputs/lists/saved-ids';
+import type {Table} from '../../inputs/lists/table';
+import {titleKey} from '../../inputs/lists/titles';
+import {studentsOf} from '../../model/grade';
+import type {Grade, Student} from '../../model/grade';
+import {isNameWithin} from '../../model/name-keys';
+import {worthOf} from '../../model/policy';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
-import {studentsOf} from '../../points/grade';
-import type {Grade, Student} from '../../points/grade';
-import {worthOf} from '../../points/policy';
-import type {Table} from '../../people/lists/table';
-import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
-import {titleKey} from '../../people/lists/titles';
 import {isUnmatched} from '../senders';
 import {IN_TEXT, listShown, summarizeItems} from '../matters';
 import {fillColumn} from './canvas-column';
@@ -24,7 +25,6 @@ import {
   tellUnmatched, whyUncounted,
 } from './match-students';
 import type {Matched, StudentRow} from './match-students';
-import {isNameWithin} from './name-keys';
 import {UnusableFile} from './report-maker';
 import type {
   CanvasColumn, CanvasGradebook, MatterGist, ReportContext, ReportMaker,

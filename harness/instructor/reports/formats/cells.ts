@@ -5,8 +5,8 @@
  * excuse. A cell that the file cannot put right is reported as differing.
  * Read next: upload.ts, which knows whose mark a cell has; canvas.ts; moodle.ts.
  */
-import {isAwaitingTime} from '../../points/awaiting-time';
-import type {Grade} from '../../points/grade';
+import {isAwaitingTime} from '../../model/awaiting-time';
+import type {Grade} from '../../model/grade';
 import {surePoints} from './match-students';
 import type {GradePart} from './report-maker';
 

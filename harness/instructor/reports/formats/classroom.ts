@@ -9,17 +9,17 @@
  * Takes: feedback, not the whole grade (../feedback.ts).
  * Read next: ../../../../docs/examples/classroom/README.md.
  */
-import {waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
-import {gradedExtras} from '../../points/extras';
-import type {GradedExtra} from '../../points/extras';
-import type {Grade} from '../../points/grade';
-import {roundPoints, sumOf} from '../../points/grade';
+import {gradedExtras} from '../../model/extras';
+import type {GradedExtra} from '../../model/extras';
+import {roundPoints, sumOf} from '../../model/grade';
+import type {Grade} from '../../model/grade';
+import {oneLine, plainText, TEXT_MOST, withoutCommands} from '../../model/plain-text';
+import {waitsForSandbox} from '../../model/sandbox-identity';
 import {NOT_GRADED_YET, adjustmentsInWords, unfinishedLines} from '../remarks';
 import {listStepRows} from '../step-gains';
 import type {StepRow} from '../step-gains';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
-import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
 import {lateLine, typePenaltyLines} from './summary';
 
 export interface ClassroomResult {

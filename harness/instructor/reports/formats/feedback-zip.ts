@@ -6,13 +6,13 @@
  * the answer is a file of the same kind: an archive with the page, or a TypeScript comment.
  * Promises: the same grades and names give the same bytes. The report names every student who gets
  * no page. A group's upload gets one file, which has nothing that is one member's own.
- * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
+ * Read next: ../html/html-report.ts, for pages; intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
 import {groupedBy} from '../../../system/grouped-by';
+import {studentsOf} from '../../model/grade';
+import type {Grade} from '../../model/grade';
 import {nameList} from '../../people/name-list';
-import {studentsOf} from '../../points/grade';
-import type {Grade} from '../../points/grade';
 import {ClassRows} from '../anonymous-view';
 import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';

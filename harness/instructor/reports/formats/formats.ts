@@ -6,8 +6,9 @@
  * reveals it; the others show at once whatever they are told.
  * Read next: docs/formats.md, for people; report-maker.ts, for what a format is.
  */
-import type {Grade} from '../../points/grade';
-import {isAwaitingTime} from '../../points/awaiting-time';
+import {isAwaitingTime} from '../../model/awaiting-time';
+import type {Grade} from '../../model/grade';
+import {fileNames, plainText} from '../../model/plain-text';
 import {AT_ONCE, feedbackOf, releasedOf, revealed} from '../feedback';
 import {canvas} from './canvas';
 import {classroomFailure, classroomHeld, classroomResult, stepOutput} from './classroom';
@@ -17,7 +18,6 @@ import {gradescopeFailure, gradescopeHeld, gradescopeResults} from './gradescope
 import {jsonFiles, jsonOf, resultJson} from './json-files';
 import {junit, junitFailure, junitOf} from './junit';
 import {moodle} from './moodle';
-import {fileNames, plainText} from './plain-text';
 import {makerInTurn, wholeOf} from './report-maker';
 import type {ReportMaker} from './report-maker';
 

@@ -7,9 +7,9 @@
  * Read next: ../../people/register.ts; moodle-rows.ts.
  */
 import {groupedBy} from '../../../system/grouped-by';
-import type {Student} from '../../points/grade';
-import {canvasNumber, isRoundedId} from '../../people/lists/saved-ids';
-import type {Table} from '../../people/lists/table';
+import {canvasNumber, isRoundedId} from '../../inputs/lists/saved-ids';
+import type {Table} from '../../inputs/lists/table';
+import type {Student} from '../../model/grade';
 import {readGradebook} from './gradebook-table';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import type {NamedSubmission} from './moodle-times';

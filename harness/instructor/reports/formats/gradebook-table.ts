@@ -1,11 +1,11 @@
 /**
  * A table that an instructor exported, to be filled in and given back.
  *
- * Read next: ../../people/lists/table.ts, which reads and writes it; canvas.ts, moodle.ts.
+ * Read next: inputs/lists/table.ts, which reads and writes it; canvas.ts, moodle.ts.
  */
-import {ListMistake} from '../../people/lists/list-mistake';
-import {Table} from '../../people/lists/table';
-import {titleKey} from '../../people/lists/titles';
+import {ListMistake} from '../../inputs/lists/list-mistake';
+import {Table} from '../../inputs/lists/table';
+import {titleKey} from '../../inputs/lists/titles';
 import {UnusableFile} from './report-maker';
 
 export interface GradebookForm {

@@ -7,12 +7,13 @@
  * Read next: totals-csv.ts, the short file of the same format; canvas.ts and moodle.ts.
  */
 import {stringify} from 'csv-stringify/sync';
-import {isAwaitingTime} from '../../points/awaiting-time';
-import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
+import {isAwaitingTime} from '../../model/awaiting-time';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
 import {
   earnedPoints, finalPoints, pointsByHand, roundPoints, settledPoints, sumOf,
-} from '../../points/grade';
-import type {Grade, LabGrade, Student} from '../../points/grade';
+} from '../../model/grade';
+import type {Grade, LabGrade, Student} from '../../model/grade';
+import {plainCell} from '../../model/plain-text';
 import {ClassRows} from '../anonymous-view';
 import {fileNamesOf} from '../html/file-names';
 import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
@@ -20,7 +21,6 @@ import {listMissingFileSentences} from '../missing-file-words';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
 import {listStepSentences} from '../step-gains';
 import {membersOf} from './match-students';
-import {plainCell} from './plain-text';
 import type {ReportMaker} from './report-maker';
 import {TOTALS_FILE, totalsCsv} from './totals-csv';
 

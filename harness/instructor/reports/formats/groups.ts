@@ -10,11 +10,11 @@
  * Read next: gradescope/results.ts.
  */
 import {groupedBy} from '../../../system/grouped-by';
-import {sumOf} from '../../points/grade';
-import type {LabGrade, ScenarioGrade} from '../../points/grade';
+import {sumOf} from '../../model/grade';
+import type {LabGrade, ScenarioGrade} from '../../model/grade';
+import {oneLine, plainText} from '../../model/plain-text';
 import {CLAIM_LENGTH_MAX} from '../remarks';
 import {listStepRows} from '../step-gains';
-import {oneLine, plainText} from './plain-text';
 
 export interface ScenarioGroup {
   readonly lab: LabGrade;

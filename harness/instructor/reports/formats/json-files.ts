@@ -6,8 +6,8 @@
  * holds no control character and no lone surrogate as such, only their escapes.
  * Read next: grade/reports/formats/result.schema.json.
  */
-import type {Grade} from '../../points/grade';
-import {fileNames} from './plain-text';
+import type {Grade} from '../../model/grade';
+import {fileNames} from '../../model/plain-text';
 import {makerInTurn, wholeOf} from './report-maker';
 
 export const jsonFiles = makerInTurn('json', function* write(grades, context) {

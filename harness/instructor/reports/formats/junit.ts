@@ -10,15 +10,15 @@
  * Read next: classroom.ts.
  */
 import type {XMLBuilder} from 'xmlbuilder2/lib/interfaces';
-import {sumOf} from '../../points/grade';
-import type {Grade, ScenarioGrade} from '../../points/grade';
+import {sumOf} from '../../model/grade';
+import type {Grade, ScenarioGrade} from '../../model/grade';
+import {fileNames, oneLine, plainText} from '../../model/plain-text';
 import {releasedOf} from '../feedback';
 import {unfinishedLines} from '../remarks';
 import {listStepRows} from '../step-gains';
 import type {StepRow} from '../step-gains';
 import {groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
-import {fileNames, oneLine, plainText} from './plain-text';
 import {makerInTurn, wholeOf} from './report-maker';
 
 /**

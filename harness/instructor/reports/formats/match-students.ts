@@ -9,18 +9,18 @@
  */
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
-import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
-import {gradebookPoints, settledPoints} from '../../points/grade';
-import type {Grade, Student} from '../../points/grade';
+import {areSimilarIds, isRoundedId, SimilarIds} from '../../inputs/lists/saved-ids';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
+import {gradebookPoints, settledPoints} from '../../model/grade';
+import type {Grade, Student} from '../../model/grade';
+import {haveNoNameInCommon, plainKey} from '../../model/name-keys';
+import {oneLine} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {isAddress} from '../../people/identity-keys';
-import {areSimilarIds, isRoundedId, SimilarIds} from '../../people/lists/saved-ids';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
-import {haveNoNameInCommon, plainKey} from './name-keys';
-import {oneLine} from './plain-text';
 import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */

@@ -9,15 +9,15 @@
  */
 import {definedFields} from '../../../host/json';
 import {groupedBy} from '../../../system/grouped-by';
+import type {Table} from '../../inputs/lists/table';
 import {newActAfter} from '../../journal/acts';
 import type {ActLine, StudentReference} from '../../journal/acts';
 import type {WorksheetEntry, WorksheetRecord} from '../../journal/worksheets';
+import {CourseClock} from '../../model/course-clock';
+import type {Student} from '../../model/grade';
+import type {Policy} from '../../model/policy';
 import {certainKeysOf} from '../../people/identity-keys';
-import type {Table} from '../../people/lists/table';
 import type {ClassGrades} from '../../points/class-grades';
-import {CourseClock} from '../../points/course-clock';
-import type {Student} from '../../points/grade';
-import type {Policy} from '../../points/policy';
 import {studentsOnWorksheet} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';

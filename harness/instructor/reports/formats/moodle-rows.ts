@@ -5,11 +5,11 @@
  * what the worksheet itself says it is.
  * Read next: moodle.ts, which fills in grades; moodle-times.ts.
  */
-import {HIDDEN_NAME} from '../../grader/intake/platforms/moodle';
-import type {Table} from '../../people/lists/table';
-import {findGroupNamesOfFolder} from './group-names';
+import type {Table} from '../../inputs/lists/table';
+import {HIDDEN_NAME} from '../../intake/platforms/moodle';
+import {findGroupNamesOfFolder} from '../../model/group-names';
+import {isSameName} from '../../model/name-keys';
 import type {StudentRow} from './match-students';
-import {isSameName} from './name-keys';
 
 export const WORKSHEET = {what: 'the Moodle worksheet', titles: ['Identifier', 'Grade']};
 const ID_TITLES = ['Email address', 'ID number', 'Username'];

@@ -5,14 +5,14 @@
  * Read next: moodle.ts; commands/course-confirm.ts.
  */
 import {countOf} from '../../../report/markup';
+import type {Table} from '../../inputs/lists/table';
 import {saysReopened} from '../../journal/worksheets';
-import type {Table} from '../../people/lists/table';
+import {oneLine} from '../../model/plain-text';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import {listShown, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {readStatus} from './moodle-status';
 import {readSubmissionTimes} from './moodle-times';
-import {oneLine} from './plain-text';
 import type {GradePart, ReportContext} from './report-maker';
 import {labsOfPart, numberInCell} from './upload';
 import type {Cell, Upload} from './upload';

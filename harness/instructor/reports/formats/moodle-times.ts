@@ -3,16 +3,18 @@
  *
  * Promises: a row's time is for its download, or else for its student's submission; a time that is
  * known already stays; a worksheet whose times cannot be read is told, and still takes grades.
- * Read next: ../../people/lists/moments.ts; moodle-rows.ts.
+ * Read next: inputs/lists/moments.ts; moodle-rows.ts.
  */
-import type {Submission} from '../../grader/intake/submission';
-import {daysLater} from '../../points/calendar';
-import {CourseClock} from '../../points/course-clock';
-import type {Policy} from '../../points/policy';
-import {ListMistake} from '../../people/lists/list-mistake';
-import {readMoments} from '../../people/lists/moments';
-import type {Moments} from '../../people/lists/moments';
-import type {Table} from '../../people/lists/table';
+import {ListMistake} from '../../inputs/lists/list-mistake';
+import {readMoments} from '../../inputs/lists/moments';
+import type {Moments} from '../../inputs/lists/moments';
+import type {Table} from '../../inputs/lists/table';
+import type {Submission} from '../../intake/submission';
+import {daysLater} from '../../model/calendar';
+import {CourseClock} from '../../model/course-clock';
+import {dueDatesIn} from '../../model/policy';
+import type {Policy} from '../../model/policy';
+import type {Timed} from '../../people/rosters/attempt-times';
 import {readGradebook} from './gradebook-table';
 import {matchStudents} from './match-students';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
@@ -24,12 +26,6 @@ export const GRADED_AT = 'Last modified (grade)';
 
 export type NamedSubmission = Pick<Submission, 'name' | 'student' | 'students'> &
   {readonly isPseudonym?: boolean};
-
-export interface Timed {
-  readonly submissions: readonly Submission[];
-  /** What an instructor should know of the times, a line each. */
-  readonly notes: readonly string[];
-}
 
 /** @param clock by which Moodle's times are told: it writes them without an offset. */
 export function withMoodleTimes(
@@ -115,4 +111,15 @@ export function readDates(
 function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
   return readMoments(readSubmissionTimes(table).map((text, row) =>
     ({place: `${WORKSHEET.what}, line ${table.rows[row]!.line}: ${TITLE}`, text})), clock);
+}
+
+/** Without due dates nobody is late, so that nobody is asked for the course's clock. */
+export function withWorksheet(
+  submissions: readonly Submission[], worksheet: MoodleWorksheet | undefined, policy: Policy,
+): Timed {
+  const clock = CourseClock.of(policy);
+  const isNeeded = clock !== undefined ||
+    dueDatesIn(policy).length > 0;
+  return worksheet === undefined || !isNeeded
+    ? {submissions, notes: []} : withMoodleTimes(submissions, worksheet, clock);
 }

@@ -5,9 +5,9 @@
  * numbers, because Moodle reads "EX" and "-" as 0. Whoever could not be placed is told.
  * Read next: moodle-import.ts; moodle-states.ts; docs/formats.md, for what to choose in Moodle.
  */
-import type {Grade} from '../../points/grade';
-import type {Table} from '../../people/lists/table';
-import {titleKey} from '../../people/lists/titles';
+import type {Table} from '../../inputs/lists/table';
+import {titleKey} from '../../inputs/lists/titles';
+import type {Grade} from '../../model/grade';
 import {ClassRows} from '../anonymous-view';
 import {isUnmatched} from '../senders';
 import type {MatterItem} from '../matters';

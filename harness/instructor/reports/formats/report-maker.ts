@@ -6,17 +6,17 @@
  * Read next: formats.ts, the list of them; docs/formats.md.
  */
 import type {GradedTexts} from '../../../submission/checksum';
+import type {AskedAbout} from '../../model/asked-about';
+import type {ExtraKind} from '../../model/extras';
+import type {Grade, LabGrade, Student} from '../../model/grade';
+import type {Policy} from '../../model/policy';
 import type {Confirmable, Doubt} from '../../points/confirmations';
-import type {ExtraKind} from '../../points/extras';
-import type {Grade, LabGrade, Student} from '../../points/grade';
-import type {Policy} from '../../points/policy';
-import type {UsedItem} from '../../points/rubric-use';
-import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
 import type {Flag} from '../html/flags';
 import type {MatterItem} from '../matters';
+import type {UsedItem} from '../rubric-use';
 
 export interface ReportContext {
   readonly policy: Policy;

@@ -6,11 +6,12 @@
  */
 import {groupedBy} from '../../../system/grouped-by';
 import {alignColumns, counted} from '../../../world/text-layout';
-import {waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
-import {awaitedTimeSentences} from '../../points/awaiting-time';
-import {gradedExtras} from '../../points/extras';
-import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
-import {datesInWords, daysInWords} from '../../points/lateness';
+import {awaitedTimeSentences} from '../../model/awaiting-time';
+import {gradedExtras} from '../../model/extras';
+import type {Grade, LabGrade, Lateness, StaffComment} from '../../model/grade';
+import {datesInWords, daysInWords} from '../../model/lateness';
+import {oneLine, plainText} from '../../model/plain-text';
+import {waitsForSandbox} from '../../model/sandbox-identity';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {noticesOnBrokenLabs} from '../broken-earlier';
 import {AT_ONCE, scoreSeenLateness, scoreSeenTests} from '../feedback';
@@ -23,7 +24,6 @@ import {
 } from '../remarks';
 import type {SharedPart} from '../shared-feedback';
 import {findSearched, suspectLabel} from '../suspects';
-import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
 

@@ -7,18 +7,18 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
-import {awaitedTimeSentences} from '../../points/awaiting-time';
-import {courseMoment} from '../../points/lateness';
-import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
-import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
-import type {Grade, LabGrade, Lateness} from '../../points/grade';
+import {awaitedTimeSentences} from '../../model/awaiting-time';
+import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
+import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../model/grade';
+import type {Grade, LabGrade, Lateness} from '../../model/grade';
+import {courseMoment} from '../../model/lateness';
+import {plainCell} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
 import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {listStepSentences} from '../step-gains';
 import {labsInWords} from '../remarks';
 import {membersOf} from './match-students';
-import {plainCell} from './plain-text';
 
 export const TOTALS_FILE = 'totals.csv';
 

@@ -7,8 +7,8 @@
  * different from the kit's is named.
  * Read next: cells.ts; canvas.ts; moodle.ts.
  */
-import type {Table} from '../../people/lists/table';
-import type {Grade} from '../../points/grade';
+import type {Table} from '../../inputs/lists/table';
+import type {Grade} from '../../model/grade';
 import {summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
 import {decideCell, waitsInCell} from './cells';

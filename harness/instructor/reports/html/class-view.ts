@@ -6,12 +6,12 @@
  */
 import {allLabs} from '../../../scenario/labs';
 import {groupedBy} from '../../../system/grouped-by';
+import {studentsOf} from '../../model/grade';
+import type {Grade, LabGrade} from '../../model/grade';
+import {courseMoment, labClock} from '../../model/lateness';
+import {DEFAULT_POLICY, worthOf} from '../../model/policy';
+import type {Policy} from '../../model/policy';
 import {listTutorGroupsOf} from '../../people/listed-sections';
-import {studentsOf} from '../../points/grade';
-import type {Grade, LabGrade} from '../../points/grade';
-import {courseMoment, labClock} from '../../points/lateness';
-import {DEFAULT_POLICY, worthOf} from '../../points/policy';
-import type {Policy} from '../../points/policy';
 import type {StaffGrade} from '../anonymous-grade';
 import {ClassRows, flagsForStaff, matterForStaff} from '../anonymous-view';
 import type {Matter, ReportContext} from '../formats/report-maker';

@@ -4,14 +4,14 @@
  * Read next: class/upload-box.ts.
  */
 import {checksumOf} from '../../../submission/checksum';
-import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../grader/sandbox/sandbox-identity';
+import type {Grade, LabGrade} from '../../model/grade';
+import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../model/sandbox-identity';
 import type {ClassGrades} from '../../points/class-grades';
 import type {Confirmable} from '../../points/confirmations';
-import type {Grade, LabGrade} from '../../points/grade';
 import {findMarkedLabs, findRefusalTime} from '../../points/marked-by-hand';
+import {notLoaded} from '../../points/not-loaded';
 import {describeRefusals, labState} from '../lab-states';
 import {unlessConfirmed} from '../matters';
-import {notLoaded} from '../not-loaded';
 import {pastedPlaces} from '../pasted-code';
 import {countOf} from './markup';
 

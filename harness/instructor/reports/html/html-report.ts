@@ -8,8 +8,8 @@
  */
 import {computedOnce} from '../../../system/computed-once';
 import {groupedBy} from '../../../system/grouped-by';
-import {studentsOf} from '../../points/grade';
-import type {Grade} from '../../points/grade';
+import {studentsOf} from '../../model/grade';
+import type {Grade} from '../../model/grade';
 import {gradeForStaff, isAnonymous, matterForStaff} from '../anonymous-view';
 import {makeContent, makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, Matter, ReportContext} from '../formats/report-maker';

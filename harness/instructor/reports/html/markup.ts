@@ -3,7 +3,7 @@
  *
  * Read next: page.ts; report/markup.ts.
  */
-import {roundPoints} from '../../points/grade';
+import {roundPoints} from '../../model/grade';
 
 export * from '../../../report/markup';
 

@@ -4,7 +4,7 @@
  * The picture is an image, in which a browser runs no script, follows no link and loads nothing.
  * Read next: player/page/graded-player.ts; ../graded-cards.ts, which makes both.
  */
-import type {ScenarioGrade} from '../../points/grade';
+import type {ScenarioGrade} from '../../model/grade';
 import {CLAIM_LENGTH_MAX} from '../remarks';
 import type {Content} from './markup';
 import {NOTHING, brief, html} from './markup';

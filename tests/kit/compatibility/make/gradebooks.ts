@@ -6,7 +6,7 @@
  * Read next: ../README.md, which says how to call it; ../gradebooks.long.spec.ts, its reader.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

@@ -6,7 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

@@ -10,7 +10,7 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {Instructor, uploadName} from '../../course-folder/instructor';

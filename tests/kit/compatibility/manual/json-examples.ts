@@ -7,9 +7,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import {COURSE_FILE, readRules} from '../../../../harness/instructor/points/policy-file';
 import {StateReports} from '../../../../harness/guests/state-reports';
 import type {Input} from '../../../../harness/host/box';
+import {COURSE_FILE, readRules} from '../../../../harness/instructor/inputs/policy-file';
 import {
   HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject,
 } from '../../../../harness/programs/wire';

@@ -9,9 +9,9 @@ import {
 } from '../../../../harness/instructor/grader/engine/direct-stage';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import type {LabGrade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {findMistakes} from '../../../../harness/instructor/reports/mistakes';
+import type {LabGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {runSeed} from '../../../../harness/scenario/run';

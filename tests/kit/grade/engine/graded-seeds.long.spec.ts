@@ -10,10 +10,10 @@
 import {expect} from 'chai';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Watchdog} from '../../../../harness/host/watchdog';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {resultOf} from '../../../../harness/scenario/results';

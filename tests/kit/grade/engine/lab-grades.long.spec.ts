@@ -7,9 +7,9 @@ import {unconfirmed} from '../../../../harness/instructor/grader/engine/finding'
 import {labFound} from '../../../../harness/instructor/grader/engine/lab-found';
 import type {LabFindings} from '../../../../harness/instructor/grader/engine/lab-found';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {roundPoints} from '../../../../harness/instructor/points/grade';
-import type {LabGrade} from '../../../../harness/instructor/points/grade';
+import {roundPoints} from '../../../../harness/instructor/model/grade';
+import type {LabGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import type {Verdict} from '../../../../harness/scenario/outcome';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';

@@ -4,7 +4,7 @@ import {runsOf} from '../../../../harness/instructor/grader/engine/lab-runs';
 import type {Ran} from '../../../../harness/instructor/grader/engine/lab-runs';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import type {SeedRun} from '../../../../harness/scenario/run';
 import {Trace} from '../../../../harness/world/trace';

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {VERSION_GAPS} from '../../../../harness/host/version-gaps';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {flotilla} from '../../cli/run-flotilla';

@@ -6,9 +6,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabGrade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {root} from '../../../../harness/host/register.js';
+import type {LabGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {bySize} from '../../full-size';

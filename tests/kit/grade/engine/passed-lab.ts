@@ -3,8 +3,8 @@ import {labFound} from '../../../../harness/instructor/grader/engine/lab-found';
 import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import type {LabGrade} from '../../../../harness/instructor/points/grade';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import type {LabGrade} from '../../../../harness/instructor/model/grade';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import type {Lab} from '../../../../harness/scenario/labs';
 

@@ -5,8 +5,8 @@ import {ProcessBudget} from '../../../../harness/instructor/grader/engine/proces
 import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {findReference} from '../../../../harness/scenario/subject';
 import {LabFailure} from '../../../../harness/world/lab-failure';

@@ -9,10 +9,10 @@ import {ProcessBudget} from '../../../../harness/instructor/grader/engine/proces
 import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {HostDied} from '../../../../harness/host/box';
 import type {BatchEffects, BoxInput, Host} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';

@@ -10,11 +10,11 @@ import {findIn} from '../../../../harness/instructor/grader/engine/grade-submiss
 import type {
   GradingOptions, SandboxOptions,
 } from '../../../../harness/instructor/grader/engine/grade-submission';
-import type {Grade} from '../../../../harness/instructor/points/grade';
 import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
 import {KeptSandbox} from '../../../../harness/instructor/grader/sandbox/kept-sandbox';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 export interface SuiteGrader {

@@ -4,11 +4,11 @@ import fs from 'node:fs';
 import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
 import {functionToFixOn} from '../../../../harness/instructor/grader/engine/suspected-function';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Reach} from '../../../../harness/host/reach';
 import {scripts} from '../../../../harness/host/surroundings';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {layOver} from '../../freedoms/lay-over';
 

@@ -3,8 +3,8 @@
  */
 import {expect} from 'chai';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {findLab} from '../../../../harness/scenario/labs';
 

@@ -6,10 +6,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {root} from '../../../../harness/host/register.js';
 import {
   codeDigest, isUntouchedFrom, textDigest,
-} from '../../../../harness/instructor/grader/engine/untouched';
-import {root} from '../../../../harness/host/register.js';
+} from '../../../../harness/instructor/model/untouched';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {isOfOwnLab} from '../../shipped-labs';
 
@@ -17,7 +17,7 @@ const skeleton = path.join(root, 'skeleton');
 
 describe('a lab that was not begun', () => {
   it('is told by digests of the skeleton', () => {
-    const file = path.join(root, 'harness/instructor/grader/engine/given-files.json');
+    const file = path.join(root, 'harness/instructor/model/given-files.json');
     const known = JSON.parse(fs.readFileSync(file, 'utf8'));
     const digests = Object.fromEntries(fs.readdirSync(skeleton, {recursive: true, encoding: 'utf8'})
       .filter(file => !isOfOwnLab(`skeleton/${file.replaceAll(path.sep, '/')}`))

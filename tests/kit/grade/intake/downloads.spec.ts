@@ -3,11 +3,12 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {
+  isCalled, strayIn, submissionAt, submissionsIn,
+} from '../../../../harness/instructor/intake/class-folder';
+import {Refused, take} from '../../../../harness/instructor/intake/submission';
+import type {Submission} from '../../../../harness/instructor/intake/submission';
 import {notesOnCopies} from '../../../../harness/instructor/people/who-is-who';
-import {isCalled, strayIn, submissionAt, submissionsIn}
-  from '../../../../harness/instructor/grader/intake/class-folder';
-import {Refused, take} from '../../../../harness/instructor/grader/intake/submission';
-import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {zipOf} from './archives';
 

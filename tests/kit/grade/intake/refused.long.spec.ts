@@ -5,8 +5,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {refusalFrom} from '../../../../harness/submission/intake/refused';
-import {take, takeInto} from '../../../../harness/instructor/grader/intake/submission';
 import {root} from '../../../../harness/host/register.js';
+import {take, takeInto} from '../../../../harness/instructor/intake/submission';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {
   gzip, markedEncrypted, packedOddly, renamed, tarOf, tarOfFiles, writeSparse, zipOf, zipOfEntries,
@@ -179,7 +179,7 @@ describe('a submission is refused', () => {
       require(${JSON.stringify(path.join(root, 'harness/host/register.js'))});
       const {take} =
         require(${JSON.stringify(
-          path.join(root, 'harness/instructor/grader/intake/submission.ts'))});
+          path.join(root, 'harness/instructor/intake/submission.ts'))});
       const said = path => take({name: 'kim', path}).then(() => 'taken', ({message}) => message);
       // The first zip loads the library.
       said(${JSON.stringify(zip)})

@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
-import {CourseClock} from '../../../../harness/instructor/points/course-clock';
-import {withPlatformExport} from '../../../../harness/instructor/people/lists/platform-export';
-import {withRoster} from '../../../../harness/instructor/people/lists/roster';
+import type {Submission} from '../../../../harness/instructor/intake/submission';
+import {CourseClock} from '../../../../harness/instructor/model/course-clock';
+import {withPlatformExport} from '../../../../harness/instructor/people/rosters/platform-export';
+import {withRoster} from '../../../../harness/instructor/people/rosters/roster';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 const CLASS = ['kim', 'lee', 'submission_71'].map(name => ({name, path: `/class/${name}.zip`}));

@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {listWithCount} from '../../../../harness/instructor/exams/counted-points';
 import type {CountedPoints} from '../../../../harness/instructor/exams/counted-points';
-import {readExtraPoints} from '../../../../harness/instructor/exams/extra-points';
+import {readExtraPoints} from '../../../../harness/instructor/inputs/extra-points';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 function counted(submission: string, right?: number): CountedPoints {

@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readExtraPoints} from '../../../../harness/instructor/exams/extra-points';
-import type {ExtraLine} from '../../../../harness/instructor/points/policy';
+import {readExtraPoints} from '../../../../harness/instructor/inputs/extra-points';
+import type {ExtraLine} from '../../../../harness/instructor/model/policy';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 describe('points of an exam', () => {

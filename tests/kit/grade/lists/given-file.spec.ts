@@ -3,11 +3,11 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readExtraPoints} from '../../../../harness/instructor/exams/extra-points';
-import {readJson} from '../../../../harness/instructor/points/json-text';
-import {withRoster} from '../../../../harness/instructor/people/lists/roster';
-import {readPolicy} from '../../../../harness/instructor/points/policy-file';
 import {readAnswers} from '../../../../harness/instructor/exams/answer-lists';
+import {readExtraPoints} from '../../../../harness/instructor/inputs/extra-points';
+import {readJson} from '../../../../harness/instructor/inputs/json-text';
+import {readPolicy} from '../../../../harness/instructor/inputs/policy-file';
+import {withRoster} from '../../../../harness/instructor/people/rosters/roster';
 import {readSettings} from '../../../../harness/instructor/reports/formats/gradescope/settings';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

@@ -1,6 +1,6 @@
 /** JSON as people and their editors save it, and where a mistake in it is. */
 import {expect} from 'chai';
-import {readJson} from '../../../../harness/instructor/points/json-text';
+import {readJson} from '../../../../harness/instructor/inputs/json-text';
 
 const CLEAN = '{\r\n  "students": {"Zoë": {"excused": [3, 5]}},\r\n  "url": "http://x/,]"\r\n}\r\n';
 const VALUE = {students: {Zoë: {excused: [3, 5]}}, url: 'http://x/,]'};

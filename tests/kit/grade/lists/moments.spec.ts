@@ -1,7 +1,7 @@
 /** Times in lists, as people and spreadsheets write them. */
 import {expect} from 'chai';
-import {CourseClock} from '../../../../harness/instructor/points/course-clock';
-import {readMoments} from '../../../../harness/instructor/people/lists/moments';
+import {readMoments} from '../../../../harness/instructor/inputs/lists/moments';
+import {CourseClock} from '../../../../harness/instructor/model/course-clock';
 
 const BERLIN = CourseClock.of({timeZone: 'Europe/Berlin', labs: {}});
 const UNZONED = CourseClock.of({labs: {1: {due: '2026-11-02T23:59:00+01:00'}}});

@@ -1,10 +1,11 @@
 /** An id that a spreadsheet has changed leads to its student, and to nobody else. */
 import {expect} from 'chai';
 import fc from 'fast-check';
+import {
+  areSimilarIds, isRoundedId, lessChangedId, plainId,
+} from '../../../../harness/instructor/inputs/lists/saved-ids';
+import type {Student} from '../../../../harness/instructor/model/grade';
 import {IdHistory} from '../../../../harness/instructor/people/id-history';
-import {areSimilarIds, isRoundedId, lessChangedId, plainId}
-  from '../../../../harness/instructor/people/lists/saved-ids';
-import type {Student} from '../../../../harness/instructor/points/grade';
 import {ID_CHANGES} from './id-changes';
 
 const LOCALES = ['en-US', 'de-DE', 'de-CH', 'fr-FR', 'en-IN'];

@@ -1,6 +1,6 @@
 /** Lists as spreadsheets and platforms save them: read alike, and written back byte for byte. */
 import {expect} from 'chai';
-import {Table} from '../../../../harness/instructor/people/lists/table';
+import {Table} from '../../../../harness/instructor/inputs/lists/table';
 
 const CLEAN = 'Name,Points\r\n"Groß, Zoë",\r\nJosé,7\r\n';
 const FORM = {what: 'list.csv', isHeader: (titles: readonly string[]) => titles.includes('Points')};

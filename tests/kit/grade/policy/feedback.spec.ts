@@ -1,8 +1,8 @@
 /** What a student may see of a grade, and what cannot be worked out from it. */
 import {expect} from 'chai';
-import type {Grade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Reveal, Visibility} from '../../../../harness/instructor/points/policy';
+import type {Grade, ScenarioGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Reveal, Visibility} from '../../../../harness/instructor/model/policy';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import {AT_ONCE, feedbackOf, revealed} from '../../../../harness/instructor/reports/feedback';
 import {playCommandFor, replayCommandFor} from '../../../../harness/scenario/token';

@@ -2,14 +2,14 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {courseFrom} from '../../../../harness/instructor/points/course-labs';
-import {lateRuleFrom, lateRuleMistakes} from '../../../../harness/instructor/points/late-rule';
-import {daysInWords} from '../../../../harness/instructor/points/lateness';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
 import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
 import {countLateDays} from '../../../../harness/instructor/points/late-days';
 import type {LateDays} from '../../../../harness/instructor/points/late-days';
 import {withCoursePoints} from '../../../../harness/instructor/handout/course-pages';
+import {lateRuleFrom, lateRuleMistakes} from '../../../../harness/instructor/model/late-rule';
+import {daysInWords} from '../../../../harness/instructor/model/lateness';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/model/policy';
 import {courseLines} from '../../../../harness/scenario/course';
 import {findLab} from '../../../../harness/scenario/labs';
 import {madeGrade, madeLab, madeScenario, withStages} from '../run/made-grades';

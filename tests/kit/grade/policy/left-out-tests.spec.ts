@@ -12,11 +12,11 @@ import {
 } from '../../../../harness/instructor/handout/left-out-tests';
 import {studentReadme} from '../../../../harness/instructor/handout/pages';
 import {lacksSnapshots, weighTests} from '../../../../harness/instructor/handout/snapshot-tests';
+import {readPolicy} from '../../../../harness/instructor/inputs/policy-file';
+import {gradesSnapshots} from '../../../../harness/instructor/model/left-out-labs';
+import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {courseFrom} from '../../../../harness/instructor/points/course-labs';
-import {gradesSnapshots} from '../../../../harness/instructor/points/left-out-labs';
-import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
-import {readPolicy} from '../../../../harness/instructor/points/policy-file';
 import {pointsInCourse} from '../../../../harness/scenario/course';
 import {allLabs, findLab, findNamed, folderOf} from '../../../../harness/scenario/labs';
 import {

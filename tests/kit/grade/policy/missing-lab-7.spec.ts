@@ -1,9 +1,9 @@
 /** Staff hear of a lab 13 that lacks lab 7, while their policy counts that lab. */
 import {expect} from 'chai';
 import {findResultMatters} from '../../../../harness/instructor/commands/result-matters';
-import type {ScenarioFound} from '../../../../harness/instructor/grader/found';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import type {ScenarioFound} from '../../../../harness/instructor/model/found';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {listDoubts} from '../../../../harness/instructor/reports/matters';
 import {foundLab, foundLine, foundScenario, runBy, standingFrom} from '../run/made-grades';
 

@@ -4,14 +4,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {
-  DEFAULT_POLICY, digestOf, revealOf, runDigestOf, visibilityOf, worthOf,
-} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import {root} from '../../../../harness/host/register.js';
 import {
   courseSchema, PolicyMistakes, readPolicy,
-} from '../../../../harness/instructor/points/policy-file';
-import {root} from '../../../../harness/host/register.js';
+} from '../../../../harness/instructor/inputs/policy-file';
+import {
+  DEFAULT_POLICY, digestOf, revealOf, runDigestOf, visibilityOf, worthOf,
+} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

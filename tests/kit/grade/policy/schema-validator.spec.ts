@@ -3,10 +3,10 @@ import {Ajv} from 'ajv';
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import path from 'node:path';
-import {isTimeZone} from '../../../../harness/instructor/points/calendar';
-import {courseSchema, isMoment} from '../../../../harness/instructor/points/policy-file';
-import {compileValidator} from '../../../../harness/instructor/points/schema-validator';
 import {root} from '../../../../harness/host/register.js';
+import {courseSchema} from '../../../../harness/instructor/inputs/policy-file';
+import {compileValidator} from '../../../../harness/instructor/inputs/schema-validator';
+import {isMoment, isTimeZone} from '../../../../harness/instructor/model/calendar';
 
 const LIST_LOADED = `
   require(process.argv[1]);
@@ -40,7 +40,7 @@ describe('a cached validator', () => {
     compileValidator({type: 'string'}, {});
     const loaded = execFileSync(process.execPath, [
       '-e', LIST_LOADED, path.join(root, 'harness/host/register.js'),
-      path.join(root, 'harness/instructor/points/schema-validator.ts'),
+      path.join(root, 'harness/instructor/inputs/schema-validator.ts'),
     ], {encoding: 'utf8'});
     expect(loaded).to.include('schema-validator.ts').and.not.to.match(/ajv[\\/]dist/);
   });

@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {roundPoints} from '../../../../harness/instructor/points/grade';
-import type {ScenarioGrade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {root} from '../../../../harness/host/register.js';
+import {roundPoints} from '../../../../harness/instructor/model/grade';
+import type {ScenarioGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {passedWithout} from '../engine/passed-lab';
 

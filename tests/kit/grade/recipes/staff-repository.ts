@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {sandboxReport} from '../../../../harness/instructor/grader/sandbox-tier';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {copyKit} from '../../../../harness/tools/versions/kit-copy';

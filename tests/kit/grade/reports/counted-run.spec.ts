@@ -2,18 +2,18 @@
 import {expect} from 'chai';
 import type {
   BrokenLabFound, LabFound, RunFound, ScenarioFound,
-} from '../../../../harness/instructor/grader/found';
-import type {Grade, StaffComment} from '../../../../harness/instructor/points/grade';
+} from '../../../../harness/instructor/model/found';
+import type {Grade, StaffComment} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
 import {answerMistakes} from '../../../../harness/instructor/points/staff-comments';
 import {readExampleRuns} from '../../../../harness/instructor/reports/example-runs';
 import {revealed as forPlatform} from '../../../../harness/instructor/reports/feedback';
 import {gradescopeResults} from '../../../../harness/instructor/reports/formats/gradescope/results';
 import {resultJson} from '../../../../harness/instructor/reports/formats/json-files';
 import {htmlReport, studentPage} from '../../../../harness/instructor/reports/html/html-report';
-import {findMistakes} from '../../../../harness/instructor/reports/mistakes';
 import {foundLab, foundLine} from '../run/made-grades';
 
 type Test = RunFound & Partial<ScenarioFound>;

@@ -1,7 +1,7 @@
 /** Points of an exam and of a hunt, in every report that people read. */
 import {expect} from 'chai';
-import {settledPoints} from '../../../../harness/instructor/points/grade';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import {settledPoints} from '../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
 import {classroomResult} from '../../../../harness/instructor/reports/formats/classroom';
 import {gradesCsv} from '../../../../harness/instructor/reports/formats/grades-csv';

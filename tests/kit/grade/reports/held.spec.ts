@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {FORMATS, ONE_FORMATS} from '../../../../harness/instructor/reports/formats/formats';
 import {gradeTable} from '../../../../harness/instructor/reports/grade-table';
 import {htmlReport} from '../../../../harness/instructor/reports/html/html-report';

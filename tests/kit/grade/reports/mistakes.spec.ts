@@ -1,10 +1,11 @@
 /** The mistakes of a class: which failures are one mistake, and what each really cost. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {ScenarioFound} from '../../../../harness/instructor/grader/found';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {findMistakes, rankClassMistakes} from '../../../../harness/instructor/reports/mistakes';
+import type {ScenarioFound} from '../../../../harness/instructor/model/found';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
+import {rankClassMistakes} from '../../../../harness/instructor/reports/mistakes';
 import {findWorstProblem} from '../../../../harness/instructor/reports/remarks';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import {withoutNames} from '../../../../harness/world/broken-rule';

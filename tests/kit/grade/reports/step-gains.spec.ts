@@ -2,11 +2,11 @@
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import fc from 'fast-check';
-import type {LabFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
-import {roundPoints, sumOf} from '../../../../harness/instructor/points/grade';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy, Visibility} from '../../../../harness/instructor/points/policy';
+import type {LabFound, ScenarioFound} from '../../../../harness/instructor/model/found';
+import {roundPoints, sumOf} from '../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy, Visibility} from '../../../../harness/instructor/model/policy';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import {feedbackOf, revealed} from '../../../../harness/instructor/reports/feedback';
 import {classroomResult} from '../../../../harness/instructor/reports/formats/classroom';

@@ -1,7 +1,7 @@
 /** The notice about tests that a student's feedback does not show. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {labGrade} from '../../../../harness/instructor/points/settle-lab';
 import {anonymizeGrade} from '../../../../harness/instructor/reports/anonymous-grade';
 import {describeUnseenTests, feedbackOf} from '../../../../harness/instructor/reports/feedback';

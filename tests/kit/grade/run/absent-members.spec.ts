@@ -1,11 +1,11 @@
 /** A roster that is given to a merge brings in the students who handed in nothing. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import {addAbsentMembers} from '../../../../harness/instructor/people/absent-members';
 import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
-import {merge} from '../../../../harness/instructor/journal/merge';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {addAbsentMembers} from '../../../../harness/instructor/upkeep/absent-members';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {foundLab, foundLine, madeRun, writtenJournal} from './made-grades';
 
 const MAX = {name: 'max', student: {id: 's9', name: 'Max M'}, handedInNothing: true};

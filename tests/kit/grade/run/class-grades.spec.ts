@@ -1,8 +1,8 @@
 /** What journals amount to over a term: what stands, whose it is, and what was never graded. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {
   foundLab, foundLine, madeRun, runBy, seenLine, standingFrom,
 } from './made-grades';

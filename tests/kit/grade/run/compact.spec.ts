@@ -1,13 +1,13 @@
 /** A journal without what is outdated comes to the same, by any policy. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import {compactJournal} from '../../../../harness/instructor/commands/compact-journal';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import type {ClassGrades} from '../../../../harness/instructor/points/class-grades';
-import {compactJournal} from '../../../../harness/instructor/journal/compact';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {
   FORMER, foundLab, foundLine, foundScenario, madeGrade, madeLab, madeRun, runBy, seenLine,
   writtenJournal,

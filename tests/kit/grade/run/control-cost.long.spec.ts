@@ -10,7 +10,7 @@ import type {GradingOptions} from '../../../../harness/instructor/grader/engine/
 import {openSandbox} from '../../../../harness/instructor/grader/sandbox-tier';
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {ServedTests} from '../../../../harness/scenario/served-tests';

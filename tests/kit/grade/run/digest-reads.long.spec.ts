@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {readKitFile, toKitPath} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';

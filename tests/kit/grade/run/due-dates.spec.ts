@@ -1,12 +1,12 @@
 /** Extensions and due dates of tutor groups: which date counts, and what it does to late days. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade, Student} from '../../../../harness/instructor/points/grade';
-import {daysLate, daysLater} from '../../../../harness/instructor/points/calendar';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy, StudentPolicy} from '../../../../harness/instructor/points/policy';
 import {idleExtensions, ownDueDates} from '../../../../harness/instructor/points/due-dates';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import {daysLate, daysLater} from '../../../../harness/instructor/model/calendar';
+import type {Grade, Student} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy, StudentPolicy} from '../../../../harness/instructor/model/policy';
 import {foundLab, foundLine, runBy, seenLine, standingFrom} from './made-grades';
 
 const NOON = 'T12:00:00+01:00';

@@ -2,11 +2,11 @@
 import {expect} from 'chai';
 import {isBeforeDueDates} from '../../../../harness/instructor/grader/push-history';
 import {withMoment} from '../../../../harness/instructor/journal/hand-in-times';
-import {daysLate, hoursLate} from '../../../../harness/instructor/points/calendar';
-import {deadlineFor} from '../../../../harness/instructor/points/due-day';
+import {daysLate, hoursLate} from '../../../../harness/instructor/model/calendar';
+import {deadlineFor} from '../../../../harness/instructor/model/due-day';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Extension, Policy} from '../../../../harness/instructor/model/policy';
 import {deadlineMs} from '../../../../harness/instructor/points/missed-labs';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Extension, Policy} from '../../../../harness/instructor/points/policy';
 import {readMetadata, withDueDate}
   from '../../../../harness/instructor/reports/formats/gradescope/metadata';
 

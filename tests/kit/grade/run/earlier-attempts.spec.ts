@@ -4,9 +4,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {whoIsWho} from '../../../../harness/instructor/people/who-is-who';
-import {submissionsIn} from '../../../../harness/instructor/grader/intake/class-folder';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
+import {submissionsIn} from '../../../../harness/instructor/intake/class-folder';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

@@ -7,11 +7,11 @@ import {editedPolicy} from '../../../../harness/instructor/journal/last-policy';
 import {
   findExtraMatters, refuseLostPoints,
 } from '../../../../harness/instructor/commands/extra-notes';
-import {EXTRAS} from '../../../../harness/instructor/points/extras';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
-import type {Policy, ExtraLine} from '../../../../harness/instructor/points/policy';
-import {readPolicy} from '../../../../harness/instructor/points/policy-file';
+import {readPolicy} from '../../../../harness/instructor/inputs/policy-file';
+import {EXTRAS} from '../../../../harness/instructor/model/extras';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/model/policy';
+import type {Policy, ExtraLine} from '../../../../harness/instructor/model/policy';
 import {ExtraResults} from '../../../../harness/instructor/points/extra-results';
 import type {Named} from '../../../../harness/instructor/points/named-entries';
 import {allLabs} from '../../../../harness/scenario/labs';

@@ -76,7 +76,7 @@ describe('the first process of a container', () => {
   it('ends on SIGTERM in a step of grading that never ends', () => {
     const {status, stdout} = runAsFirstProcess(`
       const {runGrading} = require('./harness/instructor/commands/grade');
-      const {DEFAULT_POLICY: policy} = require('./harness/instructor/points/policy');
+      const {DEFAULT_POLICY: policy} = require('./harness/instructor/model/policy');
       const clock = require('sinon').useFakeTimers({toFake: ['setTimeout']});
       const hang = () => new Promise(() => {
         process.emit('SIGTERM', 'SIGTERM');

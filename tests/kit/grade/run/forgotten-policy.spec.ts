@@ -1,7 +1,7 @@
 /** A run without the policy that the run before it had. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {isPolicyGone} from '../../../../harness/instructor/grader/grade-class';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {runBy} from './made-grades';
 
 describe('a policy', () => {

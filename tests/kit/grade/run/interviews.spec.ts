@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import type {Setup} from '../../../../harness/instructor/commands/grade-setup';
 import {askForInterviews} from '../../../../harness/instructor/commands/interviews';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 
 const asking = require('../../../../harness/instructor/exams/ask-class') as
   typeof import('../../../../harness/instructor/exams/ask-class');

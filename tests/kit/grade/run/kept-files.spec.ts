@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {take} from '../../../../harness/instructor/grader/intake/submission';
+import {take} from '../../../../harness/instructor/intake/submission';
 import {keepFiles, readKeptFiles} from '../../../../harness/instructor/journal/kept-files';
 import {checksumOf} from '../../../../harness/submission/checksum';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';

@@ -1,8 +1,8 @@
 /** What need not be graded again, and what must be. */
 import {expect} from 'chai';
-import type {LabFound} from '../../../../harness/instructor/grader/found';
 import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
 import {keysDone} from '../../../../harness/instructor/grader/known';
+import type {LabFound} from '../../../../harness/instructor/model/found';
 import {foundLab, foundLine, writtenJournal} from './made-grades';
 
 describe('what is graded already', () => {

@@ -2,16 +2,16 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY, withoutSecret} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import {linesThatStand, writeJournal} from '../../../../harness/instructor/journal/compact';
 import type {RunLine} from '../../../../harness/instructor/journal/journal';
 import {
   lastPolicyIn, policyLine, settleBy,
 } from '../../../../harness/instructor/journal/last-policy';
-import {merge} from '../../../../harness/instructor/journal/merge';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {DEFAULT_POLICY, withoutSecret} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {foundLab, foundLine, runBy, writtenJournal} from './made-grades';
 
 describe('the policy of the last run', () => {

@@ -1,10 +1,10 @@
 /** Which hand-in of a lab counts over a term, when it came in, and what lateness costs. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {daysLate, isTimeZone} from '../../../../harness/instructor/points/calendar';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import {daysLate, isTimeZone} from '../../../../harness/instructor/model/calendar';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/model/policy';
 import {foundLab, foundLine, runBy, seenLine, standingFrom} from './made-grades';
 
 const DUE = {1: '2026-10-10T23:59:00+02:00', 5: '2026-12-05T23:59:00+01:00'};

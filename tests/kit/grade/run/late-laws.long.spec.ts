@@ -1,14 +1,14 @@
 /** The two laws of lateness, on random submissions and policies. No code of a lab is run. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import {labFilesOf} from '../../../../harness/instructor/grader/engine/lab-files';
 import {pushedHandIn, pushesToGrade} from '../../../../harness/instructor/grader/push-history';
 import type {FoundLine} from '../../../../harness/instructor/journal/journal';
 import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
 import {versionsOf} from '../../../../harness/instructor/journal/versions';
-import {daysInWords} from '../../../../harness/instructor/points/lateness';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
+import {labFilesOf} from '../../../../harness/instructor/model/lab-files';
+import {daysInWords} from '../../../../harness/instructor/model/lateness';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/model/policy';
 import {settle} from '../../../../harness/instructor/points/settle';
 import type {Settled, Unsettled} from '../../../../harness/instructor/points/settle';
 import {bySize} from '../../full-size';

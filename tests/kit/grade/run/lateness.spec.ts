@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {
   datesInWords, daysInWords, momentInWords,
-} from '../../../../harness/instructor/points/lateness';
+} from '../../../../harness/instructor/model/lateness';
 
 describe('a moment in words', () => {
   for (const [iso, like, says] of [

@@ -2,14 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {
-  LabFound, ScenarioFound, SubmissionFound,
-} from '../../../../harness/instructor/grader/found';
 import {STAGES} from '../../../../harness/instructor/points/earlier-stage';
-import {roundPoints, sumOf} from '../../../../harness/instructor/points/grade';
-import type {Grade, LabGrade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY, digestOf, runDigestOf} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import type {ClassGrades} from '../../../../harness/instructor/points/class-grades';
 import type {
@@ -17,6 +10,13 @@ import type {
 } from '../../../../harness/instructor/journal/journal';
 import {digestOfBytes, keyOf} from '../../../../harness/instructor/grader/known';
 import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
+import type {
+  LabFound, ScenarioFound, SubmissionFound,
+} from '../../../../harness/instructor/model/found';
+import {roundPoints, sumOf} from '../../../../harness/instructor/model/grade';
+import type {Grade, LabGrade, ScenarioGrade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY, digestOf, runDigestOf} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

@@ -3,9 +3,9 @@
  * comes to by a few lines of arithmetic that know nothing of the kit.
  */
 import fc from 'fast-check';
-import type {Student} from '../../../../harness/instructor/points/grade';
-import type {PlatformName} from '../../../../harness/instructor/grader/intake/submission';
+import type {PlatformName} from '../../../../harness/instructor/intake/submission';
 import type {JournalLine, Member} from '../../../../harness/instructor/journal/journal';
+import type {Student} from '../../../../harness/instructor/model/grade';
 import {foundLab, foundLine, madeRun} from './made-grades';
 
 type Platform = 'folder' | 'canvas' | 'moodle' | 'gradescope';

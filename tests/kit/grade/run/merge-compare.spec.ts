@@ -3,14 +3,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/points/policy';
 import type {ClassGrades} from '../../../../harness/instructor/points/class-grades';
 import {linesThatStand, writeJournal} from '../../../../harness/instructor/journal/compact';
-import {compare} from '../../../../harness/instructor/points/compare';
 import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
-import {merge} from '../../../../harness/instructor/journal/merge';
 import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/model/policy';
+import {compare} from '../../../../harness/instructor/reports/compare';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {
   FORMER, foundLab, foundLine, madeGrade, madeLab, madeRun, madeScenario, runBy, standingFrom,

@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabFound} from '../../../../harness/instructor/grader/found';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import type {LabFound} from '../../../../harness/instructor/model/found';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {
   MOVED_POINTS, movedPointsIn, writeMovedPoints,
-} from '../../../../harness/instructor/points/moved-points';
-import type {MovedPoints} from '../../../../harness/instructor/points/moved-points';
+} from '../../../../harness/instructor/reports/moved-points';
+import type {MovedPoints} from '../../../../harness/instructor/reports/moved-points';
 import {foundLab, foundLine, foundScenario, madeRun, writtenJournal} from './made-grades';
 
 const names = ['ada', 'ben', 'cleo', 'dan'];

@@ -2,13 +2,13 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/points/policy';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import {linesThatStand, writeJournal} from '../../../../harness/instructor/journal/compact';
 import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
 import {lastPolicyIn} from '../../../../harness/instructor/journal/last-policy';
-import {merge} from '../../../../harness/instructor/journal/merge';
-import {gatherFolder, gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/model/policy';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {gatherFolder, gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {flotilla} from '../../cli/run-flotilla';
 import {foundLab, foundLine, madeRun, runBy, writtenJournal} from './made-grades';
 

@@ -2,17 +2,17 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabFound} from '../../../../harness/instructor/grader/found';
-import {compactJournal} from '../../../../harness/instructor/journal/compact';
+import {compactJournal} from '../../../../harness/instructor/commands/compact-journal';
 import {decompressJson} from '../../../../harness/instructor/journal/compression';
-import {forgetInResults} from '../../../../harness/instructor/journal/forget';
 import {Journal} from '../../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {readLines} from '../../../../harness/instructor/journal/journal-lines';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import type {LabFound} from '../../../../harness/instructor/model/found';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
-import type {Grade} from '../../../../harness/instructor/points/grade';
 import {notesOnLostFailures} from '../../../../harness/instructor/reports/lost-failures';
+import {forgetInResults} from '../../../../harness/instructor/upkeep/forget';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {removeNow} from '../../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, foundScenario, madeRun, writtenJournal} from './made-grades';
 

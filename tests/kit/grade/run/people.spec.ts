@@ -1,8 +1,8 @@
 /** Whose grades are whose, when downloads change their names and groups their members. */
 import {expect} from 'chai';
-import type {Student} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {JournalLine, Member, Stated} from '../../../../harness/instructor/journal/journal';
+import type {Student} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {foundLab, foundLine, madeRun, runBy, seenLine, standingFrom} from './made-grades';
 
 const ADA = {id: '17', name: 'Ada Lovelace', email: 'ada@school.example'};

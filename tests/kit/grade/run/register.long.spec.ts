@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade, Student} from '../../../../harness/instructor/points/grade';
 import {moodle} from '../../../../harness/instructor/reports/formats/moodle';
 import type {JournalLine, Member, PeopleLine} from '../../../../harness/instructor/journal/journal';
+import type {Grade, Student} from '../../../../harness/instructor/model/grade';
 import {flotilla} from '../../cli/run-flotilla';
 import {context} from '../reports/formats/example-grades';
 import {foundLab, foundLine, madeRun, standingFrom, writtenJournal} from './made-grades';

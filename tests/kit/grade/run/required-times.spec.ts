@@ -1,9 +1,9 @@
 /** Without `--file-times`, `grade-one` stops only if the dates of files could cost points. */
 import {expect} from 'chai';
 import {refuseFileTimes} from '../../../../harness/instructor/commands/required-times';
-import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import type {Submission} from '../../../../harness/instructor/intake/submission';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
 

@@ -1,8 +1,8 @@
 /** The meaning of a word or a line, without a course. */
 import {expect} from 'chai';
+import type {Student} from '../../../../harness/instructor/model/grade';
 import {cellsOfStudent, Resolver} from '../../../../harness/instructor/people/resolver';
 import type {Cell} from '../../../../harness/instructor/people/resolver';
-import type {Student} from '../../../../harness/instructor/points/grade';
 
 const STUDENTS: readonly Student[] = [
   {id: 's1', name: 'Ada Lovelace', email: 'ada@uni.example', logins: ['alove'], canvasId: '41'},

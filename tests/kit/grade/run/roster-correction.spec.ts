@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import {linesOfRoster} from '../../../../harness/instructor/grader/roster-correction';
+import {runLineOf} from '../../../../harness/instructor/grader/run-line';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
-import {compare} from '../../../../harness/instructor/points/compare';
 import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
-import {merge} from '../../../../harness/instructor/journal/merge';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
-import {linesOfRoster} from '../../../../harness/instructor/people/roster-correction';
-import {runLineOf} from '../../../../harness/instructor/journal/run-line';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
+import {compare} from '../../../../harness/instructor/reports/compare';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {foundLab, foundLine, madeRun, runBy, standingFrom, writtenJournal} from './made-grades';
 
 const POLICY: Policy = {

@@ -1,8 +1,8 @@
 /** Journals as kit 0.1.0 first wrote them: they say what they said then. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {FORMER, madeGrade, madeLab, madeScenario, runBy, standingFrom} from './made-grades';
 
 const kim = madeGrade('kim', {labs: [madeLab(1), madeLab(2, 4)]});

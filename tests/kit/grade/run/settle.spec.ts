@@ -1,7 +1,7 @@
 /** What counts in the end: scaled points, late days, type errors, an instructor's word. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/model/policy';
 import {settle} from '../../../../harness/instructor/points/settle';
 import type {Settled} from '../../../../harness/instructor/points/settle';
 import {foundLab} from './made-grades';

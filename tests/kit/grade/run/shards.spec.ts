@@ -1,6 +1,6 @@
 /** How a class is split, and what job engines say of it. */
 import {expect} from 'chai';
-import {parseShard, shardFrom, shareOf} from '../../../../harness/instructor/grader/shards';
+import {parseShard, shardFrom, shareOf} from '../../../../harness/instructor/journal/shards';
 
 const NAMES = Array.from({length: 103}, (_, n) => `student-${n}`);
 

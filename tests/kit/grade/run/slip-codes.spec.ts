@@ -1,9 +1,9 @@
 /** A stored error of the grader is recognized by its code, and in old journals by its text. */
 import {expect} from 'chai';
-import type {SubmissionFound} from '../../../../harness/instructor/grader/found';
 import {answerForProgram} from '../../../../harness/instructor/grader/sandbox-plan';
-import {waitsForSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox-identity';
-import {asksForOtherNode} from '../../../../harness/instructor/grader/engine/gap-watch';
+import type {SubmissionFound} from '../../../../harness/instructor/model/found';
+import {asksForOtherNode} from '../../../../harness/instructor/model/other-node';
+import {waitsForSandbox} from '../../../../harness/instructor/model/sandbox-identity';
 import {foundLine, madeRun, standingFrom} from './made-grades';
 
 const OTHER_WORDS = ['not graded: a sentence of another version'];

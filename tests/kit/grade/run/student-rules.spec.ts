@@ -1,8 +1,8 @@
 /** Names in a policy's `students`: a submission, or one student by id, email or name. */
 import {expect} from 'chai';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../harness/instructor/model/policy';
 import {SubmissionEntries} from '../../../../harness/instructor/points/named-entries';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../harness/instructor/points/policy';
 import type {Named} from '../../../../harness/instructor/points/named-entries';
 
 const KIM: Named = {names: ['kim'], students: [{id: '17', email: 'kim@uni.example', name: '王小明'}]};

@@ -5,11 +5,11 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import {studentsOf} from '../../../../harness/instructor/points/grade';
-import type {Grade} from '../../../../harness/instructor/points/grade';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {studentsOf} from '../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {writtenJournal} from './made-grades';
 import {linesOf, madeTerm, pointsOf, rosterFor, totalsOf} from './made-terms';
 import type {MadeTerm} from './made-terms';

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {GradeProgress} from '../../../../harness/instructor/commands/grade-progress';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {PLAIN} from '../../../../harness/report/look';
 import {progress} from '../../../../harness/system/progress';
 

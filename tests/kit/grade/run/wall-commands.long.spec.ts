@@ -10,7 +10,7 @@ import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
 import {
   ProgramForbidden, ProgramStage,
 } from '../../../../harness/instructor/grader/sandbox/program-stage';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/model/grade';
 import {NOT_GRADED_YET} from '../../../../harness/instructor/reports/remarks';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';

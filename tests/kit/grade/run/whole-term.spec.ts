@@ -8,15 +8,15 @@ import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {studentsOf} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
-import type {Policy, StudentPolicy} from '../../../../harness/instructor/points/policy';
 import type {Gradebooks} from '../../../../harness/instructor/reports/formats/gradebook-people';
 import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
 import {journalFile} from '../../../../harness/instructor/journal/journal';
-import {merge} from '../../../../harness/instructor/journal/merge';
-import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {studentsOf} from '../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Policy, StudentPolicy} from '../../../../harness/instructor/model/policy';
 import {REPORT_MAKERS, writeReports} from '../../../../harness/instructor/reports/reports';
+import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {gatherInto} from '../../../../harness/instructor/upkeep/one-journal';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {
   ASSIGNMENTS, CLASS, DUE, EXTENSION, PENALTY_PER_DAY, POINTS_MOST, resultsOf, totalOf,

@@ -1,7 +1,7 @@
 /** A container's first process: it finds a sandbox, uses it, reports, and waits for stdin's end. */
-import type {Tier} from '../../../../harness/instructor/grader/sandbox/confinement';
 import {SERVERS} from '../../../../harness/instructor/grader/sandbox/limits';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import type {Tier} from '../../../../harness/instructor/model/sandbox-identity';
 import {childrenOf} from '../../../../harness/system/process-tree';
 
 const LEAVES_ORPHANS = `for (let count = 0; count < 15; count++) {

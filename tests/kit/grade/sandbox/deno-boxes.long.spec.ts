@@ -13,7 +13,7 @@ import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {deathOf} from './shut-in';
 
 const LIMIT_MS = 400;

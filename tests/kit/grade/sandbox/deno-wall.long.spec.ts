@@ -5,7 +5,7 @@ import path from 'node:path';
 import {inspect} from 'node:util';
 import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
 import type {Deno} from '../../../../harness/instructor/grader/sandbox/deno';
-import type {SandboxReport} from '../../../../harness/instructor/points/grade';
+import type {SandboxReport} from '../../../../harness/instructor/model/grade';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {Ground, SECRET} from '../../attacks/ground';
 import {skipBecause} from '../../skip';

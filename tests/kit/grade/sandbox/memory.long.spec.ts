@@ -3,13 +3,13 @@ import {expect} from 'chai';
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {CONFINEMENTS} from '../../../../harness/instructor/grader/sandbox/confinement';
-import type {Tier} from '../../../../harness/instructor/grader/sandbox/confinement';
 import {
   canSeeMemory, memoryUsedMb,
 } from '../../../../harness/instructor/grader/sandbox/memory-used';
 import {isRoot} from '../../../../harness/instructor/grader/sandbox/place';
 import {processesBelow} from '../../../../harness/system/process-tree';
 import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import type {Tier} from '../../../../harness/instructor/model/sandbox-identity';
 import {casesToTest} from '../../full-size';
 import {skipBecause} from '../../skip';
 import {ShutIn, deathOf, saidBy} from './shut-in';

@@ -1,9 +1,9 @@
 /** Verdicts stay the same when the code outside their digest is broken. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
-import {withoutText} from '../../../../harness/instructor/grader/found';
 import type {Verdict} from '../../../../harness/instructor/grader/verdicts/store';
 import {root} from '../../../../harness/host/register.js';
+import {withoutText} from '../../../../harness/instructor/model/found';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {bySize} from '../../full-size';
 import {allMutants, layOver} from '../../mutants/lay-over';
@@ -31,7 +31,7 @@ const PRINT_FINDINGS = `
   const {ProcessBudget} = require('./harness/instructor/grader/engine/process-budget.ts');
   const {runTasks} = require('./harness/instructor/grader/engine/run-tasks.ts');
   const {tasksOf} = require('./harness/instructor/grader/engine/tasks.ts');
-  const {DEFAULT_POLICY} = require('./harness/instructor/points/policy.ts');
+  const {DEFAULT_POLICY} = require('./harness/instructor/model/policy.ts');
   const {ProcessHost} = require('./harness/host/process-host.ts');
   const {findLab} = require('./harness/scenario/labs.ts');
   (async () => {

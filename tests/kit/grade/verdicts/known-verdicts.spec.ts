@@ -6,11 +6,11 @@ import path from 'node:path';
 import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {KnownVerdicts, PutOff} from '../../../../harness/instructor/grader/verdicts/known-verdicts';
 import type {VerdictsOptions} from '../../../../harness/instructor/grader/verdicts/known-verdicts';
 import type {Circumstances} from '../../../../harness/instructor/grader/verdicts/names';
 import {forgetOtherKits} from '../../../../harness/instructor/grader/verdicts/store';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

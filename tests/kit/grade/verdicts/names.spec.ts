@@ -3,11 +3,11 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {placeName, verdictName} from '../../../../harness/instructor/grader/verdicts/names';
 import type {Circumstances} from '../../../../harness/instructor/grader/verdicts/names';
 import {reachedFrom} from '../../../../harness/instructor/grader/verdicts/spec-digest';
 import {root} from '../../../../harness/host/register.js';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 
 const about: Circumstances = {

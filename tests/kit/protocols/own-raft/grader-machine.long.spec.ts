@@ -6,7 +6,6 @@ import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
 import {courseFrom} from '../../../../harness/instructor/points/course-labs';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {unfinishedLines} from '../../../../harness/instructor/reports/remarks';
 import {tryLanguages} from '../../../../harness/instructor/grader/sandbox/language-trial';
 import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
@@ -15,6 +14,7 @@ import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {changesOfLab} from '../../../../harness/instructor/handout/release-changes';
 import {root} from '../../../../harness/host/register.js';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {GO_LABS} from '../../../../harness/programs/languages';
 import type {Language, Languages} from '../../../../harness/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';

@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {unpackInto} from '../../../../harness/cli/unpack';
-import {take} from '../../../../harness/instructor/grader/intake/submission';
+import {take} from '../../../../harness/instructor/intake/submission';
 import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import type {Backup} from '../../../../harness/site/page/versions/backup-zip';
 import {zipFolder} from '../../../../harness/site/page/versions/folder-zip';

@@ -7,10 +7,10 @@
  * Read next: metadata.ts; ../../../commands/grade-one-setup.ts.
  */
 import {groupedBy} from '../../../../system/grouped-by';
-import {hoursLate} from '../../../points/calendar';
-import {deadlineFor, lastMomentMs} from '../../../points/due-day';
-import {courseMoment} from '../../../points/lateness';
-import type {Policy} from '../../../points/policy';
+import {hoursLate} from '../../../model/calendar';
+import {deadlineFor, lastMomentMs} from '../../../model/due-day';
+import {courseMoment} from '../../../model/lateness';
+import type {Policy} from '../../../model/policy';
 import {labsInWords} from '../../remarks';
 import type {SubmissionFacts} from './metadata';
 

@@ -9,16 +9,16 @@
  * Read next: ../groups.ts; ../../step-gains.ts.
  */
 import {counted} from '../../../../world/text-layout';
+import {roundPoints, sumOf} from '../../../model/grade';
+import type {LabGrade} from '../../../model/grade';
+import {oneLine, plainText} from '../../../model/plain-text';
+import type {Visibility} from '../../../model/policy';
 import {STAGES} from '../../../points/earlier-stage';
-import {roundPoints, sumOf} from '../../../points/grade';
-import type {LabGrade} from '../../../points/grade';
-import type {Visibility} from '../../../points/policy';
 import {scoreSeenTests} from '../../feedback';
 import {explainLabPoints} from '../../remarks';
 import {listStepRows} from '../../step-gains';
 import {groupsOf} from '../groups';
 import type {ScenarioGroup} from '../groups';
-import {oneLine, plainText} from '../plain-text';
 import type {GradescopeTest} from './results';
 
 export interface LabRows {

@@ -6,13 +6,13 @@
  * Times come from the submission and not from a clock, so a regrade next month is no later.
  * Read next: ../../../commands/grade-one-setup.ts.
  */
-import {readGivenFile} from '../../../people/lists/given-file';
-import type {Student} from '../../../points/grade';
-import {dueDatesIn} from '../../../points/policy';
-import type {Policy} from '../../../points/policy';
-import {oneLine} from '../plain-text';
-import {minutesIn, momentWith} from '../../../points/calendar';
-import {lastMomentMs, moveDueDate} from '../../../points/due-day';
+import {readGivenFile} from '../../../inputs/lists/given-file';
+import {minutesIn, momentWith} from '../../../model/calendar';
+import {lastMomentMs, moveDueDate} from '../../../model/due-day';
+import type {Student} from '../../../model/grade';
+import {oneLine} from '../../../model/plain-text';
+import {dueDatesIn} from '../../../model/policy';
+import type {Policy} from '../../../model/policy';
 
 export interface SubmissionFacts {
   /** The email if one student handed it in; policies name students by it. */

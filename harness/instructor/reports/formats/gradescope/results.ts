@@ -12,14 +12,14 @@
  * Read next: ../summary.ts; autograder-zip.ts, which makes this run on Gradescope.
  */
 import {groupedBy} from '../../../../system/grouped-by';
-import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
-import {gradedExtras} from '../../../points/extras';
-import type {GradedExtra} from '../../../points/extras';
-import type {Grade} from '../../../points/grade';
+import {gradedExtras} from '../../../model/extras';
+import type {GradedExtra} from '../../../model/extras';
+import type {Grade} from '../../../model/grade';
+import {plainText, TEXT_MOST} from '../../../model/plain-text';
+import {waitsForSandbox} from '../../../model/sandbox-identity';
 import {NOT_GRADED_YET} from '../../remarks';
 import {groupText} from '../groups';
 import type {ScenarioGroup} from '../groups';
-import {plainText, TEXT_MOST} from '../plain-text';
 import {lateLine, lateLineSoFar, summaryOf} from '../summary';
 import {listVisibilities, splitIntoRows} from './lab-rows';
 

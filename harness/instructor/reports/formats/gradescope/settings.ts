@@ -3,11 +3,11 @@
  *
  * Read next: autograder-zip.ts, which writes it; commands/grade-one.ts, which reads it.
  */
-import {readGivenFile} from '../../../people/lists/given-file';
-import {readJson} from '../../../points/json-text';
-import type {Policy} from '../../../points/policy';
-import type {Tier} from '../../../grader/sandbox/confinement';
 import {counted} from '../../../../world/text-layout';
+import {readJson} from '../../../inputs/json-text';
+import {readGivenFile} from '../../../inputs/lists/given-file';
+import type {Policy} from '../../../model/policy';
+import type {Tier} from '../../../model/sandbox-identity';
 
 export interface AutograderSettings {
   /** Numbers of the labs that this assignment grades. */

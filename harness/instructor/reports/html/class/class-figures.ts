@@ -7,8 +7,8 @@
  */
 import {isWaitingSender} from '../../senders';
 import {groupedBy} from '../../../../system/grouped-by';
-import {settledPoints} from '../../../points/grade';
-import type {Grade, LabGrade} from '../../../points/grade';
+import {settledPoints} from '../../../model/grade';
+import type {Grade, LabGrade} from '../../../model/grade';
 
 export interface Bar {
   readonly label: string;

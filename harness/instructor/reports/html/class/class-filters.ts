@@ -6,7 +6,7 @@
  * is whole.
  * Read next: filter-script.ts, which runs in the page; class-states.ts.
  */
-import {studentsOf} from '../../../points/grade';
+import {studentsOf} from '../../../model/grade';
 import {STATES, stateMarks} from './class-states';
 import {shortLabName} from '../class-view';
 import type {ClassView, Entry} from '../class-view';

@@ -5,10 +5,10 @@
  * are listed on the class's page and filter its table.
  * Read next: class-filters.ts, who-is-where.ts.
  */
+import {notLoaded} from '../../../points/not-loaded';
 import {describeRefusals, isKnownToHaveNothing, labState} from '../../lab-states';
 import {unsafeLabs} from '../../remarks';
 import type {Entry} from '../class-view';
-import {notLoaded} from '../../not-loaded';
 
 /** As the address of a filtered page names them, and as people do. */
 export const STATES = {

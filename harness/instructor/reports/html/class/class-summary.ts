@@ -5,8 +5,8 @@
  * excused. Points include lateness and adjustments.
  * Read next: class-figures.ts.
  */
-import {settledPoints, sumOf} from '../../../points/grade';
-import type {Grade} from '../../../points/grade';
+import {settledPoints, sumOf} from '../../../model/grade';
+import type {Grade} from '../../../model/grade';
 import {countLabStates, countStudents, labStatesInWords} from '../../lab-states';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';

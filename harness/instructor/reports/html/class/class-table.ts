@@ -5,10 +5,10 @@
  * never graded is a dash, and no 0.
  * Read next: row-notes.ts; filter-script.ts, which sorts and filters the rows.
  */
-import {isAwaitingTime} from '../../../points/awaiting-time';
-import {columnPoints, columnsOfClass, extrasOfClass} from '../../../points/extras';
-import {earnedPoints, finalPoints} from '../../../points/grade';
-import type {Grade} from '../../../points/grade';
+import {isAwaitingTime} from '../../../model/awaiting-time';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../../model/extras';
+import {earnedPoints, finalPoints} from '../../../model/grade';
+import type {Grade} from '../../../model/grade';
 import {countStudents, labState} from '../../lab-states';
 import type {MadeMistake} from '../../mistakes';
 import {linkTo, shortLabName} from '../class-view';

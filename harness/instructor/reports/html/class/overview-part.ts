@@ -3,8 +3,8 @@
  *
  * Read next: who-is-where.ts; term-part.ts; class-figures.ts.
  */
-import type {Grade} from '../../../points/grade';
-import {momentInWords} from '../../../points/lateness';
+import type {Grade} from '../../../model/grade';
+import {momentInWords} from '../../../model/lateness';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, brief, html, pointsText} from '../markup';

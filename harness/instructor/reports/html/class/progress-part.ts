@@ -3,7 +3,7 @@
  *
  * Read next: ../../running-page.ts, which writes the page.
  */
-import {momentInWords} from '../../../points/lateness';
+import {momentInWords} from '../../../model/lateness';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined} from '../markup';
 

@@ -4,9 +4,9 @@
  * Promises: the page of one lab tells only of that lab, and of the submission as a whole.
  * Read next: class-table.ts.
  */
-import {gradedExtras} from '../../../points/extras';
-import type {Grade, LabGrade} from '../../../points/grade';
-import {freeTime} from '../../../points/lateness';
+import {gradedExtras} from '../../../model/extras';
+import type {Grade, LabGrade} from '../../../model/grade';
+import {freeTime} from '../../../model/lateness';
 import {needsUnwrittenCode} from '../../../points/missing-files';
 import {isWaitingSender} from '../../senders';
 import {isKnownToHaveNothing, labState} from '../../lab-states';

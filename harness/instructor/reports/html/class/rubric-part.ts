@@ -1,9 +1,9 @@
 /**
  * The items of the labs' rubrics, with the number of students who have each.
  *
- * Read next: ../../../points/rubric-use.ts, which counts them.
+ * Read next: ../../rubric-use.ts, which counts them.
  */
-import type {UsedItem} from '../../../points/rubric-use';
+import type {UsedItem} from '../../rubric-use';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, html, signedText} from '../markup';

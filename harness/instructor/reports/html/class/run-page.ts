@@ -5,8 +5,8 @@
  * no code of a student, and no link, so nothing on it leads to a student. A mutant's run says so.
  * Read next: ../../shown-run.ts; ../run-figure.ts.
  */
-import {studentsOf} from '../../../points/grade';
-import type {Grade, ScenarioGrade} from '../../../points/grade';
+import {studentsOf} from '../../../model/grade';
+import type {Grade, ScenarioGrade} from '../../../model/grade';
 import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';

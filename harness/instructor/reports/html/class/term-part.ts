@@ -4,8 +4,8 @@
  * Promises: every average says of how many it is. A missed lab counts as 0.
  * Read next: class-page.ts.
  */
-import type {Grade, LabGrade} from '../../../points/grade';
-import {freeTime, momentInWords} from '../../../points/lateness';
+import type {Grade, LabGrade} from '../../../model/grade';
+import {freeTime, momentInWords} from '../../../model/lateness';
 import {labStatesInWords} from '../../lab-states';
 import {averageOf, listStudentGrades, pointsInLab} from './class-figures';
 import type {ClassView, Entry, ViewedLab} from '../class-view';

@@ -7,8 +7,8 @@
 import {findLab} from '../../../../scenario/labs';
 import type {GradedTexts} from '../../../../submission/checksum';
 import {PROGRAM_FOLDERS, isFileOfLab, isProgramFile} from '../../../../submission/file-rule';
-import {belongsToLab} from '../../../grader/engine/lab-files';
-import type {LabGrade} from '../../../points/grade';
+import type {LabGrade} from '../../../model/grade';
+import {belongsToLab} from '../../../model/lab-files';
 import type {StaffGrade} from '../../anonymous-grade';
 import {CodeFile} from './code-file';
 

@@ -3,13 +3,13 @@
  *
  * Promises: all times are by the course's clock. It shows whatever the account has, so a student's
  * page must get the grade that feedback.ts has made.
- * Read next: points/lab-account.ts; staff-account.ts.
+ * Read next: model/lab-account.ts; staff-account.ts.
  */
-import {roundPoints} from '../../../points/grade';
-import type {Grade} from '../../../points/grade';
-import type {Attempt, AttemptResult, LabAccount, Standing} from '../../../points/lab-account';
-import {courseMoment, coveredTime, daysInWords, labClock} from '../../../points/lateness';
-import type {LabClock} from '../../../points/lateness';
+import {roundPoints} from '../../../model/grade';
+import type {Grade} from '../../../model/grade';
+import type {Attempt, AttemptResult, LabAccount, Standing} from '../../../model/lab-account';
+import {courseMoment, coveredTime, daysInWords, labClock} from '../../../model/lateness';
+import type {LabClock} from '../../../model/lateness';
 import {labsInWords} from '../../remarks';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';

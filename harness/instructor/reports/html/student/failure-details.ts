@@ -3,7 +3,7 @@
  *
  * Read next: problem-card.ts; test-list.ts.
  */
-import type {LabGrade, ScenarioGrade} from '../../../points/grade';
+import type {LabGrade, ScenarioGrade} from '../../../model/grade';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, countOf, html} from '../markup';
 import type {CodePane} from './code-pane';

@@ -7,7 +7,7 @@
 import {pictureOf} from '../../../../tutor/quiz/picture';
 import {legendFor, letterOf} from '../../../../tutor/quiz/question-text';
 import type {Question} from '../../../../tutor/quiz/question';
-import type {AskedAbout} from '../../../exams/ask-submission';
+import type {AskedAbout} from '../../../model/asked-about';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
 

@@ -5,9 +5,9 @@
  * below 0. Whatever else than a test has moved the points is also told outside the fold.
  * Read next: total-tab.ts, which adds up the labs.
  */
-import {roundPoints, settledPoints, sumOf} from '../../../points/grade';
-import type {Grade, LabGrade, Lateness} from '../../../points/grade';
-import {datesInWords, daysInWords} from '../../../points/lateness';
+import {roundPoints, settledPoints, sumOf} from '../../../model/grade';
+import type {Grade, LabGrade, Lateness} from '../../../model/grade';
+import {datesInWords, daysInWords} from '../../../model/lateness';
 import {withoutRubric} from '../../remarks';
 import {listStepSentences} from '../../step-gains';
 import type {Content} from '../markup';

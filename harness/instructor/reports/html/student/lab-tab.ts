@@ -7,16 +7,16 @@
  */
 import {checksumOf} from '../../../../submission/checksum';
 import {groupedBy} from '../../../../system/grouped-by';
-import {settledPoints} from '../../../points/grade';
-import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
+import {settledPoints} from '../../../model/grade';
+import type {Grade, LabGrade, StaffComment} from '../../../model/grade';
 import {needsUnwrittenCode} from '../../../points/missing-files';
+import {hasBrokenFile} from '../../../points/not-loaded';
+import {findAnswered, findMistakes} from '../../../points/own-mistakes';
+import type {OwnMistake} from '../../../points/own-mistakes';
 import {withoutIndent} from '../../../points/typed-text';
 import type {StaffGrade} from '../../anonymous-grade';
 import {noticesOnBrokenLabs} from '../../broken-earlier';
 import {noticesOnUpload} from '../../missing-file-words';
-import {findAnswered, findMistakes} from '../../mistakes';
-import type {OwnMistake} from '../../mistakes';
-import {hasBrokenFile} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX, commentPoints, unwrittenInWords} from '../../remarks';
 import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';

@@ -7,12 +7,12 @@
  */
 import {readPlaces} from '../../../../report/failure-card';
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
-import type {LabGrade, ScenarioGrade, StaffComment} from '../../../points/grade';
+import type {LabGrade, ScenarioGrade, StaffComment} from '../../../model/grade';
+import {hasBrokenFile, notLoaded} from '../../../points/not-loaded';
+import type {OwnMistake} from '../../../points/own-mistakes';
 import {putsDataAtRisk} from '../../../points/safety';
 import type {ExampleRun} from '../../example-runs';
 import {isNotCompiling} from '../../mistakes';
-import type {OwnMistake} from '../../mistakes';
-import {hasBrokenFile, notLoaded} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
 import {findSuspects} from '../../suspects';

@@ -3,7 +3,7 @@
  *
  * Read next: student-page.ts.
  */
-import type {LabGrade, ScenarioGrade} from '../../../points/grade';
+import type {LabGrade, ScenarioGrade} from '../../../model/grade';
 
 export interface Reader {
   readonly isStaff: boolean;

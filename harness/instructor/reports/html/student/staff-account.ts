@@ -5,9 +5,9 @@
  */
 import type {
   GrantedExtension, SpentTime, StaffAccount, TutorGroupDate,
-} from '../../../points/lab-account';
-import {courseMoment} from '../../../points/lateness';
-import type {LabClock} from '../../../points/lateness';
+} from '../../../model/lab-account';
+import {courseMoment} from '../../../model/lateness';
+import type {LabClock} from '../../../model/lateness';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html} from '../markup';
 

@@ -9,8 +9,8 @@ import {scoreSteps} from '../../../../scenario/step-points';
 import type {StepScore} from '../../../../scenario/step-points';
 import {STEP_RULE} from '../../../../scenario/step-point-words';
 import {groupedBy} from '../../../../system/grouped-by';
-import {sumOf} from '../../../points/grade';
-import type {LabGrade} from '../../../points/grade';
+import {sumOf} from '../../../model/grade';
+import type {LabGrade} from '../../../model/grade';
 import type {Content} from '../markup';
 import {NOTHING, countOf, html, pointsText} from '../markup';
 

@@ -6,11 +6,11 @@
  * Read next: lab-tab.ts; total-tab.ts; student-style.ts.
  */
 import {replayCommandFor} from '../../../../scenario/token';
-import type {AskedAbout} from '../../../exams/ask-submission';
-import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
-import {awaitedTimeSentences} from '../../../points/awaiting-time';
-import {settledPoints} from '../../../points/grade';
-import type {Grade, LabGrade} from '../../../points/grade';
+import type {AskedAbout} from '../../../model/asked-about';
+import {awaitedTimeSentences} from '../../../model/awaiting-time';
+import {settledPoints} from '../../../model/grade';
+import type {Grade, LabGrade} from '../../../model/grade';
+import {waitsForSandbox} from '../../../model/sandbox-identity';
 import {describeUnseenTests, feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';

@@ -4,10 +4,10 @@
  * Read next: failure-details.ts.
  */
 import {groupedBy} from '../../../../system/grouped-by';
-import {sumOf} from '../../../points/grade';
-import type {LabGrade, ScenarioGrade} from '../../../points/grade';
+import {sumOf} from '../../../model/grade';
+import type {LabGrade, ScenarioGrade} from '../../../model/grade';
 import {needsUnwrittenCode} from '../../../points/missing-files';
-import {hasBrokenFile} from '../../not-loaded';
+import {hasBrokenFile} from '../../../points/not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';

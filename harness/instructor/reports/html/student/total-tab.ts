@@ -5,10 +5,10 @@
  * Read next: lab-points.ts.
  */
 import {checksumOf} from '../../../../submission/checksum';
-import {gradedExtras} from '../../../points/extras';
-import {pointsByHand} from '../../../points/grade';
-import type {Grade} from '../../../points/grade';
-import {momentInWords} from '../../../points/lateness';
+import {gradedExtras} from '../../../model/extras';
+import {pointsByHand} from '../../../model/grade';
+import type {Grade} from '../../../model/grade';
+import {momentInWords} from '../../../model/lateness';
 import {refusalSentences} from '../../lab-states';
 import {checksumLines, commentPoints, remarksOn, withoutRubric} from '../../remarks';
 import type {Content} from '../markup';

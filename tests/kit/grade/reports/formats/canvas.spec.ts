@@ -6,7 +6,7 @@ import {parse} from 'csv-parse/sync';
 import {stringify} from 'csv-stringify/sync';
 import fc from 'fast-check';
 import {toUSVString} from 'node:util';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {canvas, checkCanvas} from '../../../../../harness/instructor/reports/formats/canvas';
 import type {CanvasColumn} from '../../../../../harness/instructor/reports/formats/report-maker';
 import type {Told} from './example-grades';

@@ -1,6 +1,6 @@
 /** Cells whose points are in doubt. course-folder/taken-back-marks.long.spec.ts has the rest. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {decideCell} from '../../../../../harness/instructor/reports/formats/cells';
 import type {GradePart} from '../../../../../harness/instructor/reports/formats/report-maker';
 

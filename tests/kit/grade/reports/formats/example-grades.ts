@@ -3,8 +3,8 @@
  *
  * Read next: schema.long.spec.ts.
  */
-import type {Grade, LabGrade, ScenarioGrade} from '../../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {Grade, LabGrade, ScenarioGrade} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import type {ReportContext} from '../../../../../harness/instructor/reports/formats/report-maker';
 import {withStages} from '../../run/made-grades';
 

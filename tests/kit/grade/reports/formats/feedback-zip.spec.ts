@@ -6,7 +6,7 @@ import {expect} from 'chai';
 import fc from 'fast-check';
 import {unzipSync} from 'fflate';
 import zlib from 'node:zlib';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {feedbackZip} from '../../../../../harness/instructor/reports/formats/feedback-zip';
 import {context, failed, grade, lab, PLAIN} from './example-grades';
 import type {Told} from './example-grades';

@@ -2,7 +2,7 @@
  * All formats together: what students see is feedback, and the same grades give the same files.
  */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {FORMATS, ONE_FORMATS} from '../../../../../harness/instructor/reports/formats/formats';
 import type {ReportMaker} from '../../../../../harness/instructor/reports/formats/report-maker';
 import {computedOnce} from '../../../../../harness/system/computed-once';

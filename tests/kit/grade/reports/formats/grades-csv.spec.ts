@@ -3,7 +3,7 @@
  */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {gradesCsv} from '../../../../../harness/instructor/reports/formats/grades-csv';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';

@@ -12,12 +12,12 @@ import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
 import yauzl from 'yauzl';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import {autograderZip}
   from '../../../../../harness/instructor/reports/formats/gradescope/autograder-zip';
 import type {GradescopeResults}
   from '../../../../../harness/instructor/reports/formats/gradescope/results';
 import {root as kit} from '../../../../../harness/host/register.js';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {copyFolder} from '../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {bySize} from '../../../full-size';

@@ -4,11 +4,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {stringify} from 'yaml';
 import {setUpOne} from '../../../../../harness/instructor/commands/grade-one-setup';
-import {submissionsIn} from '../../../../../harness/instructor/grader/intake/class-folder';
+import {submissionsIn} from '../../../../../harness/instructor/intake/class-folder';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {whoIsWho} from '../../../../../harness/instructor/people/who-is-who';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {gradeAlone} from '../../../../../harness/instructor/points/grade-alone';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import {gradescopeResults}
   from '../../../../../harness/instructor/reports/formats/gradescope/results';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';

@@ -2,7 +2,7 @@
  * What Gradescope says of a submission, and what of it is believed.
  */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {readMetadata, withDueDate}
   from '../../../../../harness/instructor/reports/formats/gradescope/metadata';
 import {HOSTILE} from './example-grades';

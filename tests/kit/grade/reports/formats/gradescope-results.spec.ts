@@ -3,7 +3,7 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {gradescopeFailure, gradescopeResults}
   from '../../../../../harness/instructor/reports/formats/gradescope/results';
 import type {GradescopeResults}

@@ -1,7 +1,7 @@
 /** An autograder for some labs has only their points, and its build says what is missing. */
 import {expect} from 'chai';
 import {notesOnOtherPoints} from '../../../../../harness/instructor/commands/gradescope';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {narrowToLabs} from '../../../../../harness/instructor/reports/formats/gradescope/settings';
 
 const COURSE = {

@@ -1,12 +1,12 @@
 /** Gradescope's rows before and after the due date: they add up, and give nothing away. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {RunFound, ScenarioFound} from '../../../../../harness/instructor/grader/found';
-import {roundPoints, sumOf} from '../../../../../harness/instructor/points/grade';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {RunFound, ScenarioFound} from '../../../../../harness/instructor/model/found';
+import {roundPoints, sumOf} from '../../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
+import type {Policy} from '../../../../../harness/instructor/model/policy';
 import {countLateDays} from '../../../../../harness/instructor/points/late-days';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
-import type {Policy} from '../../../../../harness/instructor/points/policy';
 import {labGrade} from '../../../../../harness/instructor/points/settle-lab';
 import {AT_ONCE, feedbackOf, revealed} from '../../../../../harness/instructor/reports/feedback';
 import {gradescopeResults}

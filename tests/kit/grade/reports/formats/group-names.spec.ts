@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {
   findGroupNames, findGroupNamesOfFolder,
-} from '../../../../../harness/instructor/reports/formats/group-names';
+} from '../../../../../harness/instructor/model/group-names';
 
 const NAMES = [
   'Team 1.2', 'Team 2.1', 'Team 12', 'Red Blue', 'Blue Red', 'otters', 'Otters', 'Tue 10:00',

@@ -1,9 +1,9 @@
 /** When something was handed in, by a worksheet that Moodle exported. */
 import {expect} from 'chai';
-import {withWorksheet} from '../../../../../harness/instructor/people/who-is-who';
-import type {Submission} from '../../../../../harness/instructor/grader/intake/submission';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
-import type {Timed} from '../../../../../harness/instructor/reports/formats/moodle-times';
+import type {Submission} from '../../../../../harness/instructor/intake/submission';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
+import type {Timed} from '../../../../../harness/instructor/people/rosters/attempt-times';
+import {withWorksheet} from '../../../../../harness/instructor/reports/formats/moodle-times';
 
 const SHEET = [
   'Identifier,Full name,Email address,Grade,Last modified (submission),Last modified (grade)',

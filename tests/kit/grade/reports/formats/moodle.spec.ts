@@ -4,8 +4,8 @@
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import {stringify} from 'csv-stringify/sync';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {checkMoodle, moodle} from '../../../../../harness/instructor/reports/formats/moodle';
 import {context, HOSTILE, hostile, PLAIN, REFUSED, WHOLE} from './example-grades';
 

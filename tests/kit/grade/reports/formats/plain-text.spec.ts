@@ -4,8 +4,9 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {toUSVString} from 'node:util';
-import {fileNames, oneLine, plainCell, plainText, withoutCommands}
-  from '../../../../../harness/instructor/reports/formats/plain-text';
+import {
+  fileNames, oneLine, plainCell, plainText, withoutCommands,
+} from '../../../../../harness/instructor/model/plain-text';
 import {HOSTILE} from './example-grades';
 
 const UNFIT = /[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069\ufffe\uffff]/;

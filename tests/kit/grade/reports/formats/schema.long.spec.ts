@@ -29,9 +29,9 @@ function changed(changes: Readonly<Record<string, unknown>>): unknown {
 
 describe('the schema of a grade', () => {
   const fieldsOf = interfacesOf(
-    path.join(root, 'harness/instructor/points/grade.ts'),
-    path.join(root, 'harness/instructor/points/extras.ts'),
-    path.join(root, 'harness/instructor/points/refusals.ts'),
+    path.join(root, 'harness/instructor/model/grade.ts'),
+    path.join(root, 'harness/instructor/model/extras.ts'),
+    path.join(root, 'harness/instructor/model/lab-account.ts'),
     path.join(root, 'harness/scenario/points.ts'),
     path.join(root, 'harness/instructor/handout/pasted/find-pasted.ts'));
   const fieldsInResult = (type: string): readonly Field[] => fieldsOf(type)

@@ -6,8 +6,8 @@
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import fc from 'fast-check';
-import {pointsByHand, roundPoints, sumOf} from '../../../../../harness/instructor/points/grade';
-import type {Grade, Lateness} from '../../../../../harness/instructor/points/grade';
+import {pointsByHand, roundPoints, sumOf} from '../../../../../harness/instructor/model/grade';
+import type {Grade, Lateness} from '../../../../../harness/instructor/model/grade';
 import {totalsCsv} from '../../../../../harness/instructor/reports/formats/totals-csv';
 import {madeGrade, madeLab} from '../../run/made-grades';
 import {HOSTILE, hostile, REFUSED} from './example-grades';

@@ -5,8 +5,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import type {Page} from 'playwright-core';
-import {gradebookPoints} from '../../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {gradebookPoints} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {
   labFigures, medianOf,
 } from '../../../../../harness/instructor/reports/html/class/class-figures';

@@ -1,6 +1,6 @@
 /** Who is late, excused, unsafe or missing on a class's page, and figures that allow for it. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {totalsOf} from '../../../../../harness/instructor/reports/html/class/class-figures';
 import {madeGrade, madeLab} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';

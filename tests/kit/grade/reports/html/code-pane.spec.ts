@@ -1,7 +1,7 @@
 /** A student's code beside their cards: folded, coloured, marked, commented on, and only text. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {summaryOf} from '../../../../../harness/instructor/reports/formats/summary';
 import {CodeFile} from '../../../../../harness/instructor/reports/html/code/code-file';
 import {pairForStaff} from '../../../../../harness/instructor/reports/anonymous-view';

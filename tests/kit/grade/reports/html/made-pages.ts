@@ -3,8 +3,8 @@
  *
  * Read next: html-report.long.spec.ts.
  */
-import type {Grade} from '../../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import type {ReportContext} from '../../../../../harness/instructor/reports/formats/report-maker';
 import {htmlReport} from '../../../../../harness/instructor/reports/html/html-report';
 

@@ -1,6 +1,6 @@
 /** The pages call students by their names, and staff can still tell namesakes apart. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {madeGrade, madeLab} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';
 

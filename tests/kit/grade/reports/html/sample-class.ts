@@ -3,11 +3,11 @@
  *
  * Read next: html-report.long.spec.ts.
  */
+import {definedFields} from '../../../../../harness/host/json';
+import {roundPoints} from '../../../../../harness/instructor/model/grade';
 import type {
   Cause, Grade, LabGrade, Lateness, SandboxReport, ScenarioGrade,
-} from '../../../../../harness/instructor/points/grade';
-import {definedFields} from '../../../../../harness/host/json';
-import {roundPoints} from '../../../../../harness/instructor/points/grade';
+} from '../../../../../harness/instructor/model/grade';
 import {gradedCard, gradedPictures} from '../../../../../harness/instructor/reports/graded-cards';
 import {PLAIN} from '../../../../../harness/report/look';
 import {renderFailure} from '../../../../../harness/report/render-failure';

@@ -3,7 +3,7 @@
  *
  * Read next: html-report.long.spec.ts.
  */
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {MISTAKES, SECURE, gradeFor} from './sample-class';
 import type {Mistake, Student} from './sample-class';
 

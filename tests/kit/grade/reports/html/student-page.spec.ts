@@ -1,7 +1,7 @@
 /** The page that a student is given: what they may see, and a way to nobody else's. */
 import {expect} from 'chai';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
-import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import {labGrade} from '../../../../../harness/instructor/points/settle-lab';
 import {groupPage} from '../../../../../harness/instructor/reports/html/html-report';
 import {checksumOf} from '../../../../../harness/submission/checksum';

@@ -1,6 +1,6 @@
 /** A class over a term, and a file that cannot be loaded: one mistake, told once. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {madeGrade, madeLab, madeScenario} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';
 
