@@ -1,7 +1,7 @@
 /**
  * Mistakes that a direct test of lab 6 or 7 must catch, with the words of its failure.
  *
- * Read next: direct-mistakes-reads.ts, for reads.ts; direct-mistakes.ts, for the other labs.
+ * Read next: direct-mistakes-reads.ts, for reads; direct-mistakes.ts, for the other labs.
  */
 import type {DirectMistake} from './direct-mistakes';
 
