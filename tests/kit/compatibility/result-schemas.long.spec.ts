@@ -20,7 +20,7 @@ const COURSES: Readonly<Record<string, Course>> = {
   'the usual settings': {
     settings: {},
     fields: [
-      'students', 'adjustments', 'ownDueDates', 'missed', 'overdue', 'refusals', 'withdrawn',
+      'adjustments', 'ownDueDates', 'missed', 'overdue', 'refusals', 'withdrawn',
       'handedInNothing',
     ],
   },
