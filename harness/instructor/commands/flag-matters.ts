@@ -11,7 +11,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Matter} from '../reports/formats/report-maker';
 import {findOpenFlags, FLAG_REMEDIES, flagTitle} from '../reports/html/flags';
-import {listShown} from '../reports/matters';
+import {listShown, withTeam} from '../reports/matters';
 
 const REASON_WIDTH = 100;
 
@@ -23,14 +23,14 @@ export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
     const {kind, labs} = first;
     const codedItems = own.flatMap(({code, confirms = [], submission}) =>
       (code === undefined ? [] : {code, confirms, submission, ...labs && {labs}}));
-    const codes = nameList(listShown(codedItems));
+    const codes = nameList(listShown(codedItems.map(item => withTeam(item, grades))));
     const advice = codedItems.length === 0 ? ''
       : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${codes}`;
     const whose = own.every(({text}) => text === first.text) ? '' : `${first.submission}: `;
     const reason = whose + cut(first.text, REASON_WIDTH);
-    const names = nameList(own.map(({submission}) => submission));
+    const names = listShown(own.map(({submission}) => withTeam({submission}, grades)));
     return {
-      text: `${counted(own.length, 'submission')}, ${title}: ${names} (${reason})`,
+      text: `${counted(names.length, 'submission')}, ${title}: ${nameList(names)} (${reason})`,
       remedy: `${FLAG_REMEDIES[kind]}${advice}`,
       codedItems,
       ...labs && {labs},

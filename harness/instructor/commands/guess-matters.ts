@@ -18,7 +18,7 @@ import {findLateInputs} from '../points/late-inputs';
 import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
+import {IN_TEXT, listingMatter, unlessConfirmed, withTeam} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findPartnerMatters} from './partner-matters';
 import {findLoneSections} from './section-matters';
@@ -58,7 +58,7 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
 
 function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
   const items = findLateInputs(grades).map(({submission, lab}) =>
-    ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
+    withTeam({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}, grades));
   return listingMatter('These labs were tested with an earlier lab\'s file that changed after ' +
     'the deadline, but that change cost no late penalty (also grade the submission as it was ' +
     'before the change, or give this one a single time for all labs)', items,
@@ -89,7 +89,8 @@ function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
         'lack, such as a field or a parameter');
     }
     facts.push(`checksum ${checksum}`);
-    return {shown: `${submission} (${facts.join(', ')})`, submission, labs: [lab]};
+    const shown = `${submission} (${facts.join(', ')})`;
+    return withTeam({shown, submission, labs: [lab]}, grades);
   });
   return listingMatter('These labs have code in a broken earlier lab\'s file, so points won on ' +
     'stand-ins may be unearned, and failures may not be the lab\'s fault (read the files in ' +

@@ -19,7 +19,7 @@ import type {Doubt} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {UNNUMBERED} from '../reports/formats/feedback-zip';
 import type {Matter} from '../reports/formats/report-maker';
-import {asHarmless, listingMatter, offerConfirmation} from '../reports/matters';
+import {asHarmless, listingMatter, offerConfirmation, withTeam} from '../reports/matters';
 import type {CountedWords} from '../reports/matters';
 
 /** A grade in the lab, with the worksheet's row of one of its students. */
@@ -218,7 +218,8 @@ class WorksheetCheck {
   }
 
   private list({kind, what, words, remedy, rows}: Listing): readonly Matter[] {
-    const items = rows.map(({grade: {submission}}) => ({submission, labs: [this.lab]}));
+    const items = rows
+      .map(({grade: {submission}}) => withTeam({submission, labs: [this.lab]}, this.grades));
     const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
     const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();
     return listingMatter(what, items, words, remedy)

@@ -16,7 +16,7 @@ import {listConfirmed} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {MISSING_WORK} from '../points/witnesses';
 import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, listingMatter} from '../reports/matters';
+import {asRepeated, listingMatter, withTeam} from '../reports/matters';
 import type {CountedWords} from '../reports/matters';
 
 const NOT_GRADED: CountedWords =
@@ -53,7 +53,7 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
     .map(({submission}) => ({submission, labs: [lab]}));
   return asRepeated([
-    ...listingMatter(what, newer, NOT_GRADED, REMEDY)
+    ...listingMatter(what, newer.map(item => withTeam(item, classGrades)), NOT_GRADED, REMEDY)
       .map(matter => ({...matter, kind: 'newer in Moodle'})),
     ...listingMatter(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
       REOPENED, 'Fetch the earlier attempt from Moodle, and grade it with --at')

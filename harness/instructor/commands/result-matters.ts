@@ -14,7 +14,7 @@ import type {Doubt} from '../points/confirmations';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  asRepeated, IN_TEXT, listingMatter, offerConfirmation, summarizeItems,
+  asRepeated, IN_TEXT, listingMatter, listShown, offerConfirmation, summarizeItems, withTeam,
 } from '../reports/matters';
 import {findCanvasExtensions} from './canvas-extensions';
 import {findOutranked, findTimeMatters} from './course-notes';
@@ -73,8 +73,9 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
     const work = `${labs.find(own => own.lab === lab)?.checksum} ${submittedAt}`;
     const kind = points > 0 ? 'file times' : 'free time';
     const shown = points > 0 ? submission : `${submission} (by using up free time)`;
-    const lost = {submission: shown, late: [{...late, points: charged[0]!.points}]};
-    return {kind, lab, work, lost, submission, labs: charged.map(own => own.lab)};
+    const lost = {...late, points: charged[0]!.points};
+    const item = {kind, lab, work, lost, shown, submission, labs: charged.map(own => own.lab)};
+    return withTeam(item, grades);
   }));
   const identify = (own: Readonly<typeof losses>): Doubt =>
     ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
@@ -85,7 +86,8 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
     const gist = summarizeItems(own,
       ['submission is late by the times of files', 'submissions are late by the times of files']);
     const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};
-    const text = `${notesOnLost(own.map(({lost}) => lost), setting).join(' ')} in lab ${lab}`;
+    const named = listShown(own).map(submission => ({submission, late: [own[0]!.lost]}));
+    const text = `${notesOnLost(named, setting).join(' ')} in lab ${lab}`;
     return offerConfirmation({text, remedy: IN_TEXT, ...gist}, identify(own), grades);
   });
 }

@@ -9,7 +9,7 @@ import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter, withTeam} from '../reports/matters';
 
 export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
   const waiting = grades.grades.flatMap(grade =>
@@ -19,7 +19,7 @@ export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
     const items = own.map(({grade: {submission, late}}) => {
       // The lab may turn out to need the free days that another lab has used.
       const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
-      return {submission, labs: [lab, ...rivals]};
+      return withTeam({submission, labs: [lab, ...rivals]}, grades);
     });
     const names = own.flatMap(({grade}) => grades.standingOf(grade).names);
     const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${

@@ -22,6 +22,8 @@ export interface Standing {
   readonly handIns: readonly HandIn[];
   /** This has her, and the partners with whom she has handed in everything. */
   readonly constantTeam: readonly Person[];
+  /** Lists for staff, and a group's one result, call the constant team by this name. */
+  readonly teamName: string;
   /** The names of other senders whose work may be hers. Only a roster can tell. */
   readonly maybeAlso: readonly string[];
 }
@@ -33,7 +35,8 @@ const TELLING_KEYS = ['name', 'id', 'email', 'canvasId'] as const;
 /** A policy's word about '01' is meant for the students who have that name now. */
 export function makeStandings(all: readonly Work[]): readonly Standing[] {
   const newestNames = new Set(all.map(({names}) => names[0]));
-  const nameByPerson = new Map([...groupedBy(all, ({title}) => title)].flatMap(([title, same]) => {
+  const workByTitle = groupedBy(all, ({title}) => title);
+  const nameByPerson = new Map([...workByTitle].flatMap(([title, same]) => {
     const people = same.flatMap(({constantTeam}) => constantTeam);
     return people.map(person => [person, nameApart(title, person, people)] as const);
   }));
@@ -41,8 +44,10 @@ export function makeStandings(all: readonly Work[]): readonly Standing[] {
     const names = work.names.filter((name, n) => n === 0 || !newestNames.has(name));
     const maybeAlso = work.constantTeam
       .flatMap(person => [...person.maybeAlso].flatMap(other => nameByPerson.get(other) ?? []));
-    return work.constantTeam
-      .map(person => ({...work, person, name: nameByPerson.get(person)!, names, maybeAlso}));
+    const teamName = workByTitle.get(work.title)!.length === 1
+      ? work.title : nameByPerson.get(work.constantTeam[0]!)!;
+    return work.constantTeam.map(person =>
+      ({...work, person, name: nameByPerson.get(person)!, names, teamName, maybeAlso}));
   }).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 

@@ -18,7 +18,7 @@ import type {ClassGrades} from './class-grades';
 
 type StaffTexts = Pick<Grade, 'adjustments'> & {comments?: readonly {text: string}[]};
 
-/** A doubt's identity. It has no name of a row, because that changes with later labs. */
+/** A doubt's identity. It has no name of a grade, because that changes with later labs. */
 export interface Doubt {
   /** The journal stores it, and `history` shows it. */
   readonly kind: string;

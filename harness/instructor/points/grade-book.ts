@@ -17,11 +17,8 @@ import type {Class} from './student-grade';
 
 export class GradeBook {
   private readonly standingsByGrade = new WeakMap<Grade, readonly Standing[]>();
-  private readonly standingsByTitle: ReadonlyMap<string, readonly Standing[]>;
 
-  constructor(private readonly of: Class, private readonly standings: readonly Standing[]) {
-    this.standingsByTitle = groupedBy(standings, ({title}) => title);
-  }
+  constructor(private readonly of: Class, private readonly standings: readonly Standing[]) {}
 
   readonly standingOf = (grade: Grade): Standing => this.listStandings(grade)[0]!;
 
@@ -31,13 +28,12 @@ export class GradeBook {
   readonly findGroupResult = (members: readonly Grade[]): Grade | undefined => {
     const [first, ...others] = members;
     if (first === undefined || others.length === 0) return first;
-    const {constantTeam, title, name} = this.standingOf(first);
+    const {constantTeam, teamName: submission} = this.standingOf(first);
     const isEqual = (other: Grade): boolean =>
       this.standingOf(other).constantTeam === constantTeam &&
       isDeepStrictEqual(withoutStudent(other), withoutStudent(first));
     if (members.length < constantTeam.length || !others.every(isEqual)) return undefined;
     if (members.some(member => this.hasOwnPoints(member))) return undefined;
-    const submission = this.standingsByTitle.get(title)!.length === members.length ? title : name;
     const standings = constantTeam.map(person => this.of.people.standingOf(person)!);
     const result = asGroupResult(first, {submission, students: studentsAmong(constantTeam)});
     return this.remember(result, standings);

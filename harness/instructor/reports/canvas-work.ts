@@ -11,7 +11,7 @@ import type {Confirmable, Doubt} from '../points/confirmations';
 
 /** Each function asks about all labs if it is given none. */
 export interface CanvasWork {
-  /** Lists the groups of grades whose students are partners. They may share one grade. */
+  /** Lists the grades of each team. Without a course, they may share one. */
   listPartners(lab?: number): readonly (readonly Grade[])[];
   /** True if a download has had a copy of a team's upload for each member. */
   isGradedIndividually(lab?: number): boolean;

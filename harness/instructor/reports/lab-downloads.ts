@@ -76,7 +76,7 @@ export function findUploads(
     if (first === undefined) continue;
     const isHeld = members.some(({held}) => held !== undefined);
     if (!isHeld && unsure.length > 0) doubted.push(upload);
-    // Partners who share a grade may each have uploaded, and each upload gets an answer.
+    // Partners with one result may each have uploaded, and each upload gets an answer.
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
       const commonLabs = uploadLabs
         .filter(lab => members.every(member => isJointWork(classGrades, upload, {member, lab})));

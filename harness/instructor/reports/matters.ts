@@ -8,6 +8,7 @@ import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
+import type {Standing} from '../people/standings';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable, Doubt} from '../points/confirmations';
@@ -29,6 +30,8 @@ export interface MatterItem {
   readonly confirms?: Confirmable['confirms'];
   /** A confirmation of the whole matter ends when these change. */
   readonly facts?: Doubt['facts'];
+  /** A list that has this item for every member of the team shows it once, with this name. */
+  readonly team?: {readonly name: string; readonly size: number};
 }
 
 /** Its lab is the item's first one. By default its people are the item's team in that lab. */
@@ -69,7 +72,18 @@ export function unlessConfirmed(
   const open = findOpen({...doubt, people: team, lab}, grades, own);
   if (open === undefined) return [];
   // Results without a course show no code, because no command takes it.
-  return [canConfirm(grades) ? {...item, ...open} : item];
+  return [withTeam(canConfirm(grades) ? {...item, ...open} : item, grades)];
+}
+
+/** Marks an item that is about a student's work, which her partners may share. */
+export function withTeam<Item extends MatterItem>(item: Item, grades: ClassGrades): Item {
+  const {teamName: name = '', constantTeam = []} = findStanding(item, grades) ?? {};
+  return constantTeam.length < 2 ? item : {...item, team: {name, size: constantTeam.length}};
+}
+
+function findStanding({submission}: MatterItem, grades: ClassGrades): Standing | undefined {
+  const grade = grades.grades.find(one => one.submission === submission);
+  return grade && grades.standingOf(grade);
 }
 
 /** Lets a format ask which of its items staff have confirmed. */
@@ -78,11 +92,11 @@ export function confirmationsOf(grades: ClassGrades): Pick<ReportContext, 'unles
 }
 
 /** Returns the students of an item's submission, and their partners in its first lab. */
-export function findTeam({submission, labs}: MatterItem, grades: ClassGrades): readonly Person[] {
-  const grade = grades.grades.find(one => one.submission === submission);
-  if (grade === undefined) return [];
-  const standing = grades.standingOf(grade);
-  return labs?.[0] === undefined ? standing.constantTeam : teamIn(standing, labs[0], grades.people);
+export function findTeam(item: MatterItem, grades: ClassGrades): readonly Person[] {
+  const standing = findStanding(item, grades);
+  if (standing === undefined) return [];
+  const lab = item.labs?.[0];
+  return lab === undefined ? standing.constantTeam : teamIn(standing, lab, grades.people);
 }
 
 /** The item links to the page of the submission's first owner. */
@@ -117,7 +131,7 @@ export function confirmableByLab(
 ): readonly Matter[] {
   const byLab = groupedBy(items, ({labs}) => labs?.[0] ?? 0);
   return [...byLab].sort(([a], [b]) => a - b).flatMap(([, own]) => {
-    const matter = listingMatter(what, own, words, IN_TEXT)[0]!;
+    const matter = listingMatter(what, own.map(item => withTeam(item, grades)), words, IN_TEXT)[0]!;
     const people = [...new Set(own.flatMap(item => findTeam(item, grades)))];
     const facts = [...new Set(own.map(item => JSON.stringify([item.labs, item.facts])))].sort();
     return offerConfirmation(matter, {kind, people, lab: matter.labs?.[0], facts}, grades);
@@ -190,6 +204,13 @@ export function matterTexts(matters: readonly Matter[]): readonly string[] {
 }
 
 export function listShown(items: readonly MatterItem[]): readonly string[] {
-  return [...new Set(items.map(({submission = '', shown = submission, code}) =>
-    (code === undefined ? shown : `${shown} [${code}]`)))];
+  const describe = ({submission = '', shown = submission, code}: MatterItem): string =>
+    (code === undefined ? shown : `${shown} [${code}]`);
+  const describeForTeam = (item: MatterItem): string =>
+    describe(item).replace(item.submission ?? '', name => item.team?.name ?? name);
+  const texts = [...groupedBy(items, describeForTeam)].flatMap(([text, own]) => {
+    const memberCount = new Set(own.map(({submission}) => submission)).size;
+    return memberCount === own[0]!.team?.size ? text : own.map(describe);
+  });
+  return [...new Set(texts)];
 }

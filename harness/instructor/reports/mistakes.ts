@@ -31,7 +31,7 @@ export interface ClassMistake extends Pick<OwnMistake, 'id' | 'title' | 'harm'> 
   readonly grades: readonly Grade[];
   /** These are in the order of `grades`. */
   readonly cases: readonly MadeMistake[];
-  /** Each member of a group counts, because a mark may split the group's row at any time. */
+  /** Each member counts, also in a group's one result. */
   readonly cost: number;
 }
 

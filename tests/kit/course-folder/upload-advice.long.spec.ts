@@ -54,7 +54,7 @@ describe('a doubt in a course', () => {
   it('is in the last line, the status and the page, until it is confirmed', async () => {
     trial.reports = ['html'];
     expect(await gradeLatePair()).to.include(ONE_DOUBT);
-    expect(status()).to.match(/times of files.*s100\+s101 in lab 1/);
+    expect(status()).to.match(/times of files.*: s100\+s101 in lab 1/);
     const codes = listCodes();
     expect(trial.read('results/report/index.html')).to.include(`course confirm ${codes[0]}`);
     const gradebook = trial.gradebook();

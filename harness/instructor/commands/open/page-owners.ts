@@ -1,5 +1,5 @@
 /**
- * Finds the student whom the address of a page means. A mark renames the page of a pair.
+ * Finds the student whom the address of a page means. A grading may rename her page.
  *
  * Promises: every link that this command has served keeps leading to its student.
  * Read next: marking-server.ts; marking/browser/addresses.ts.
@@ -16,9 +16,8 @@ export interface OwnedPage {
 export class PageOwners {
   private readonly keysByFile = new Map<string, SubjectKey>();
 
-  /** A page that partners share counts as the first one's. */
   remember(marked: MarkedLab): void {
-    for (const student of marked.students().toReversed()) {
+    for (const student of marked.students()) {
       const file = marked.pagesByGrade().get(student.grade);
       if (file !== undefined) this.keysByFile.set(file, marked.ownerOfStudent(student).key);
     }

@@ -23,7 +23,7 @@ export function currentPath(): string {
   return location.pathname.slice(rootPath().length) + location.search;
 }
 
-/** Partners share a page, and a mark may rename it. So the student in the address decides. */
+/** A grading may rename a page, so the student in the address decides. */
 export function studentAddress({file, key}: ListedStudent, lab: number): string {
   const query = `student=${encodeURIComponent(key)}`;
   return servedAddress(`report/submissions/${file}.html?${query}#lab-${lab}`);

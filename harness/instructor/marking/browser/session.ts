@@ -128,7 +128,7 @@ export class Session {
 
   /**
    * Returns the address, or undefined if the page stays.
-   * @param choose gives the address. It is called after saving, which may rename a page.
+   * @param choose gives the address. It is called after saving, when the names of pages are fresh.
    */
   async leave(choose: () => string | undefined): Promise<string | undefined> {
     const {noteCount} = this;
