@@ -38,6 +38,12 @@ export function isInCourse(): boolean {
   return variables()[VARIABLE] !== undefined;
 }
 
+/** Returns the folder of the course that this process works for. */
+export function courseFolderInUse(): string | undefined {
+  const tests = variables()[VARIABLE];
+  return tests === undefined ? undefined : path.dirname(tests);
+}
+
 /** Returns the real path, or undefined if there is no such folder. */
 export function courseTestsFolder(): string | undefined {
   const carried = path.join(root, CARRIED_TESTS);
