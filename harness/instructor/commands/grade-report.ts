@@ -219,7 +219,6 @@ export function notesOnPrograms({grades}: ClassGrades): readonly string[] {
   ];
 }
 
-/** With what they are worth in the course. */
 /** Anonymous work says nothing about its authors' other labs. */
 function labsOfTable(shown: readonly Grade[], classGrades: ClassGrades): readonly Lab[] {
   const labs = labsIn(classGrades);
@@ -228,6 +227,7 @@ function labsOfTable(shown: readonly Grade[], classGrades: ClassGrades): readonl
   return labs.filter(({number}) => rows.hidesNames(number));
 }
 
+/** Each lab has the points that it is worth in the course. */
 function labsIn({labs}: ClassGrades): readonly Lab[] {
   return allLabs().flatMap(lab => {
     const found = labs.find(one => one.lab === lab.number);
