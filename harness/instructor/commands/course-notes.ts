@@ -207,10 +207,12 @@ export function notesOnExcess({grades, run: {policy}}: ClassGrades): readonly st
 }
 
 export function findOverriddenAdjustments(grades: ClassGrades): readonly Matter[] {
-  const items = grades.grades.flatMap(({submission, override, adjustments = [], columns = []}) => {
+  const items = grades.grades.flatMap(grade => {
+    const {submission, override, adjustments = [], columns = []} = grade;
     const hidden = [...adjustments, ...columns].map(({points}) => points).filter(Boolean);
     if (override === undefined || hidden.length === 0) return [];
-    return unlessConfirmed({submission}, {kind: 'override', facts: [hidden.sort()]}, grades);
+    const doubt = {kind: 'override', people: grades.peopleOf(grade), facts: [hidden.sort()]};
+    return unlessConfirmed({submission}, doubt, grades);
   });
   return listingMatter('An override in course.json keeps the total, despite points by hand ' +
     `(remove one of the two, or if that is right, run ${HOW_TO_CONFIRM})`, items,

@@ -27,13 +27,13 @@ const MARKED_KINDS: readonly DrawnPage['kind'][] = ['class', 'mistake', 'student
 export function servedPages(
   {course, grades}: Pick<CourseState, 'course' | 'grades'>, lab: number,
 ): DrawPage {
-  const {run: {kit, policy}, whole, unreached} = grades;
+  const {run: {kit, policy}, whole, standingOf, unreached} = grades;
   const reported = reportedCourse(course);
   const context = {
     kit, policy, whole, unreached, course: reported, latestLabs: [lab], tell: () => undefined,
     findMarkedLabs: (grade: Grade) => findMarkedLabs(grades, grade),
     findFlags: (grade: Grade) => findOpenFlags(grade, grades),
-    rubric: listUsedItems(grades),
+    rubric: listUsedItems(grades), standingOf,
   };
   const findMatters = computedOnce(() => reported.findMatters(grades));
   const draw = pagesOnDemand(grades.grades, context, findMatters);

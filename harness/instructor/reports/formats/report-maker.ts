@@ -10,6 +10,7 @@ import type {AskedAbout} from '../../model/asked-about';
 import type {ExtraKind} from '../../model/extras';
 import type {Grade, LabGrade, Student} from '../../model/grade';
 import type {Policy} from '../../model/policy';
+import type {Standing} from '../../people/standings';
 import type {Confirmable, Doubt} from '../../points/confirmations';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
@@ -53,6 +54,8 @@ export interface ReportContext {
   readonly latestLabs?: readonly number[];
   /** These students have no row yet, and are only counted. */
   readonly unreached?: readonly Grade[] | undefined;
+  /** Returns the student's standing, which knows her team. */
+  standingOf?(grade: Grade): Standing;
   /** Returns the labs in which staff have marked the submission that counts. */
   findMarkedLabs?(grade: Grade): readonly number[];
   /** Returns the flags that staff have not settled. */

@@ -32,6 +32,8 @@ export interface Entry {
   readonly file: string;
   /** A word such as the student's id. It is set only if somebody else has the same name. */
   readonly distinction?: string | undefined;
+  /** The name of the team with which its student has handed in everything. */
+  readonly team?: string | undefined;
   readonly sections: readonly string[];
   /** What sets it apart from the rest of the class. */
   readonly flags: readonly Flag[];
@@ -86,9 +88,12 @@ export function viewOf(
     if (!rows.hasAnyRow(whole, [...labs.keys()])) return [];
     const grade = rows.show(whole);
     const own = flags[position]!.filter(({kind}) => !isWeak || kind !== 'sandbox');
+    const {constantTeam = studentsOf(grade), title = grade.submission} =
+      context.standingOf?.(whole) ?? {};
     return {
       grade, source: whole, file: files[position] ?? '', distinction: distinctions.get(whole),
       sections: sectionsOf(grade), flags: flagsForStaff(own, grade),
+      team: constantTeam.length > 1 ? title : undefined,
       settledFlags: listSettledFlags(grade, markedLabs[position]!),
     };
   });

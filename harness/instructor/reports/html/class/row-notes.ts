@@ -67,19 +67,18 @@ export function flagsInLab(
 }
 
 /** The id is left out if the name shows it already. */
-export function whoInWords({grade, distinction, sections}: Entry): Content {
+export function whoInWords({grade, distinction, team, sections}: Entry): Content {
   const {id = ''} = grade.student ?? {};
   const isShown = id === '' || id === distinction || id === nameOf(grade);
-  const words = [...isShown ? [] : [id], ...findTeamName(grade), ...sections];
+  const words = [...isShown ? [] : [id], ...showTeam(team, grade), ...sections];
   return words.length === 0 ? NOTHING
     : html` <span class="quiet small">${words.map(word => brief(word, 40)).join(' · ')}</span>`;
 }
 
 /** A group's submission is called by the team's name, to which Canvas adds a number. */
-function findTeamName(grade: Grade): readonly string[] {
-  const {submission, students = [], student} = grade;
-  if (students.length < 2 || submission === student?.id) return [];
-  return nameOf(grade).includes(submission) ? [] : [submission.replace(/_\d{3,}$/, '')];
+function showTeam(team: string | undefined, grade: Grade): readonly string[] {
+  if (team === undefined || team === grade.student?.id) return [];
+  return nameOf(grade).includes(team) ? [] : [team.replace(/_\d{3,}$/, '')];
 }
 
 export function timeliness(grade: Grade, lab: number): string {
