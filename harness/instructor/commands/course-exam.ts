@@ -37,7 +37,7 @@ export async function courseExamCommand(
   process.once('exit', () => removeFolder(scratch));
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes} = await openDownload(download, scratch,
-    {fileNames, clock: CourseClock.of(course.policy), classList: members});
+    {fileNames, clock: CourseClock.of(course.policy), classList: members, roster: options.roster});
   const pattern = options.fileNames ?? fittingPattern(folder, fileNames);
   const all = whoIsWho(
     alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER, pattern) : [alone],

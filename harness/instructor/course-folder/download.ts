@@ -9,8 +9,12 @@ import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
 import type {Member} from '../journal/journal';
-import {findInClassLists, indexClassList} from '../people/class-lookup';
+import {
+  findBySimilarId, findByWholeName, findInClassLists, indexClassList,
+} from '../people/class-lookup';
+import {withRoster} from '../people/rosters/roster';
 import {nameList} from '../people/name-list';
+import {groupKey} from '../model/group-names';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
@@ -35,6 +39,9 @@ export interface DownloadOptions {
   readonly fileNames: string | undefined;
   readonly clock: CourseClock | undefined;
   readonly classList?: readonly Member[];
+  readonly roster?: string | undefined;
+  /** Lists the names of the course's earlier submissions. */
+  readonly listSenders?: () => readonly string[];
 }
 
 /** Lists the names at the top of a download, or in one of its folders. */
@@ -61,13 +68,15 @@ export async function withScratchFolder<Result>(
 
 /** @param scratch an empty folder, which the caller removes. @throws WrongUse */
 export async function openDownload(
-  named: string, scratch: string, {fileNames, clock, classList = []}: DownloadOptions,
+  named: string, scratch: string, options: DownloadOptions,
 ): Promise<Download> {
+  const {fileNames, clock, classList = []} = options;
   const place = path.resolve(named);
   if (!fs.existsSync(place)) throw new WrongUse(`there is no download "${named}"`);
   const isZip = !isFolder(place) && /\.zip$/i.test(place);
   const lists = [indexClassList(classList)];
-  const findStudents: FindStudents = name => findInClassLists(lists, name)?.students ?? [];
+  const findStudents: FindStudents = name => (findInClassLists(lists, name) ??
+    findBySimilarId(lists, name, new Set()) ?? findByWholeName(lists, name))?.students ?? [];
   const alone = readAlone(place, fileNames);
   const content = isFolder(place) ? listFolder(place) : isZip ? await listZip(named) : () => [];
   if (isOneSubmission(alone, content, findStudents)) return asOneSubmission(alone, place);
@@ -77,7 +86,7 @@ export async function openDownload(
   }
   const skipped = isZip ? await unzipClass(named, scratch, clock) : [];
   const folder = classIn(isZip ? scratch : place, fileNames, findStudents);
-  if (isZip && holdsNamelessFolder(folder, fileNames, findStudents)) {
+  if (isZip && holdsNamelessFolder(alone, folder, findStudents, options)) {
     return asOneSubmission(alone, place);
   }
   return {
@@ -94,13 +103,27 @@ function asOneSubmission(alone: Submission, place: string): Download {
     `rename it to the student's id or e-mail, such as s17${path.extname(place)}`);
 }
 
-/** A zip's only folder names a sender only if the class list or a platform knows that name. */
+/** A zip's only folder names a sender only if the course or a platform knows that name. */
 function holdsNamelessFolder(
-  folder: string, fileNames: string | undefined, findStudents: FindStudents,
+  zip: Submission, folder: string, findStudents: FindStudents, options: DownloadOptions,
 ): boolean {
-  const [only, ...others] = submissionsIn(folder, fileNames);
+  const [only, ...others] = submissionsIn(folder, options.fileNames);
   if (only === undefined || others.length > 0 || !isFolder(only.path)) return false;
-  return (only.platformName ?? only.uploads) === undefined && findStudents(only.name).length === 0;
+  if ((only.platformName ?? only.uploads) !== undefined) return false;
+  if (findStudents(only.name).length > 0) return false;
+  const keys = listOtherNames(options).map(groupKey);
+  return keys.includes(groupKey(zip.name)) || !keys.includes(groupKey(only.name));
+}
+
+/** Lists the teams and the roster's lines. Without a class list, every sender is a student too. */
+function listOtherNames(
+  {classList = [], roster, clock, listSenders}: DownloadOptions,
+): readonly string[] {
+  return [
+    ...classList.flatMap(({teams = {}}) => Object.values(teams)),
+    ...roster === undefined ? [] : withRoster([], roster, clock).missing.map(stemOf),
+    ...classList.length === 0 ? listSenders?.() ?? [] : [],
+  ];
 }
 
 /** It is named as it would be in a download of the whole class. */
