@@ -17,6 +17,7 @@ import type {ActLine, ExtendEntry} from '../journal/acts';
 import {linesThatStand, runsThatStand, writeJournal} from '../journal/compact';
 import {withoutTellingNotes} from '../journal/doubts';
 import type {DoubtLine} from '../journal/doubts';
+import type {Change} from '../journal/edits';
 import {withoutMovesOf} from '../journal/former-rules';
 import {givenWithout} from '../journal/given';
 import type {GivenLine} from '../journal/given';
@@ -29,7 +30,7 @@ import {withPolicyEdit} from '../journal/last-policy';
 import {studentsOf} from '../model/grade';
 import type {Student} from '../model/grade';
 import {wholeClassGrades} from '../points/class-grades';
-import {findStudent} from '../people/find-student';
+import {findStudent, referToPerson} from '../people/find-student';
 import {actWithout, ForgottenStudent} from '../people/forgotten-student';
 import {widenPeople} from './former-students';
 import {nameList} from '../people/name-list';
@@ -249,7 +250,17 @@ class Rewrite {
 
   private act(act: ActLine): readonly ActLine[] {
     const {student, people} = this;
-    const kept = actWithout(act, student, who => people.find(who).includes(student.person));
+    const own = act.type !== 'edit' ? act
+      : {...act, changes: act.changes.flatMap(change => this.splitAmongOwners(change))};
+    const kept = actWithout(own, student, who => people.find(who).includes(student.person));
     return kept === undefined ? [] : [kept];
+  }
+
+  /** A mark on an anonymous upload has one reference for the whole team. Her partners keep it. */
+  private splitAmongOwners(change: Change): readonly Change[] {
+    const {student, people} = this;
+    const owners = change.who === undefined ? [] : people.find(change.who);
+    if (owners.length < 2 || !owners.includes(student.person)) return [change];
+    return owners.map(owner => ({...change, who: referToPerson(owner, people, change.lab)}));
   }
 }

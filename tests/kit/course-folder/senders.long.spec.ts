@@ -6,6 +6,7 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
@@ -41,8 +42,9 @@ describe('a sender', () => {
   const readPage = (name: string): string => textOf(trial.read(`results/${name}.html`));
   const adjust = (student: string, points: string): Promise<string> =>
     printedBy(() => adjustPoints(trial.open(), {student, part: '1', points, reason: 'Oral check'}));
-  const totalOf = (id: string): number | undefined =>
-    pointsByStudent(currentGrades(trial.open())).find(({who}) => who.student?.id === id)?.total;
+  const findStudentPoints = (id: string) =>
+    pointsByStudent(currentGrades(trial.open())).find(({who}) => who.student?.id === id);
+  const totalOf = (id: string): number | undefined => findStudentPoints(id)?.total;
 
   describe('whom the class list lacks', () => {
     const NINA = 'Nina New,4200,s200,nina@school.example,Raft,,,,\r\n';
@@ -124,9 +126,9 @@ describe('a sender', () => {
       expect(status()).not.to.include('notes');
     });
 
-    function gradeZip(name: string, folder: string): Promise<string> {
+    function gradeZip(name: string, folder: string, options = {}): Promise<string> {
       trial.write(name, zipSync({[`${folder}/skeleton/log.ts`]: strToU8('// 5')}));
-      return trial.grade(1, name);
+      return trial.grade(1, name, options);
     }
 
     for (const folder of ['mine', 'mine/raft']) {
@@ -143,6 +145,31 @@ describe('a sender', () => {
       begin({...MOODLE, late: {}});
       await gradeZip('late.zip', 's101');
       expect(totalOf('s101')).to.equal(5);
+    });
+
+    for (const [folder, id] of [['王小明', 's1'], ['0041001', '41001'], ['otters', 's2']] as const) {
+      it(`is not made of a zip whose only folder has the known name ${folder}`, async () => {
+        begin({...MOODLE, late: {}, teams: {'1-3': 'pairs.csv'}});
+        trial.write('course/students.csv', 'id,name\ns1,王小明\n41001,Ann Roe\ns2,Bo Li\ns3,Cy Po\n');
+        trial.write('course/pairs.csv', 'id,team\ns2,otters\ns3,otters\n');
+        await gradeZip('late.zip', folder);
+        expect(totalOf(id)).to.equal(5);
+      });
+    }
+
+    it('is not made of a zip whose only folder has a line in the roster', async () => {
+      begin({...MOODLE, late: {}});
+      await gradeZip('late.zip', 'raft', {roster: trial.write('roster.csv', 'file,id\nraft,s101')});
+      expect(totalOf('s101')).to.equal(5);
+    });
+
+    it('is not made of a zip that holds an earlier sender, if nobody is listed', async () => {
+      begin({...MOODLE, late: {}});
+      trial.write('course/students.csv', 'id,name\n');
+      await gradeClass(1);
+      await gradeZip('late.zip', 's101');
+      expect(currentGrades(trial.open()).grades.map(({submission}) => submission))
+        .to.deep.equal(CLASS.map(idOf));
     });
 
     it('gets no row in moodle.csv by a roster, even as a student\'s partner', async () => {
@@ -224,6 +251,26 @@ describe('a sender', () => {
       await trial.grade(1, 's101', {at: '2020-11-10 11:59'});
       expect(status()).to.include('4 students are not marked');
     });
+
+    for (const points of ['+1', '0']) {
+      it(`leaves a mark of ${points} with her partners when she is forgotten`, async () => {
+        begin({...MOODLE, teams: {'1-3': 'teams.csv'}});
+        trial.write('course/teams.csv', 'id,team\ns100,a\ns101,a\ns102,a\n');
+        for (const n of [0, 3]) {
+          trial.handIn(`hidden/${onMoodle(`Participant_${601 + n}`)}`, n + 2);
+          trial.handIn(`named/${onMoodle(`${NAMES[n]}_${601 + n}`)}`, n + 2);
+        }
+        await trial.grade(1, 'hidden');
+        await adjust(onMoodle('Participant_601'), points);
+        await trial.grade(1, 'named');
+        await printedBy(() => forgetInCourse(trial.open(), 's100', {yes: true}));
+        for (const id of ['s101', 's102']) {
+          expect(totalOf(id)).to.equal(2 + Number(points));
+          expect(JSON.stringify(findStudentPoints(id)!.grade)).to.include('Oral check');
+        }
+        expect(trial.read('results/journal.jsonl')).not.to.match(/Participant_601|Lovelace/);
+      });
+    }
 
     it('shows at the reveal only the points that differ from those without a name', async () => {
       begin({...MOODLE, late: {penaltyPerDay: 0.1, daysFree: 1}});
