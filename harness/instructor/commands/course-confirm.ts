@@ -74,7 +74,7 @@ function findScope(act: ActLine, {people}: ClassGrades): Scope {
 /** The worksheet cannot be filled in again, so it stays only if nothing else has changed. */
 function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
   const recorded = journal.recordedGrades();
-  const askedLabs = findAskedLabs(recorded?.journal?.given);
+  const askedLabs = recorded && findAskedLabs(recorded.journal?.given, recorded.acts);
   const reporting = setUpLabReporting(course, {}, askedLabs ?? []);
   const labs = readUploadNote(course.resultsFolder)[WORKSHEET_FILE]?.labs;
   // A colleague may have asked for another lab since.

@@ -30,7 +30,8 @@ export function findUploadMatters(
 ): readonly Matter[] {
   const {outFolder, files} = uploads;
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
-  const askedLabs = isWriting ? files.uploadLabs : findAskedLabs(grades.journal?.given);
+  const askedLabs =
+    isWriting ? files.uploadLabs : findAskedLabs(grades.journal?.given, grades.acts);
   const matters = tryUploads(uploads, grades, askedLabs);
   const ofWorksheet = written[WORKSHEET_FILE]?.matters.flatMap(matter => {
     const {code, labs: [lab] = []} = matter;

@@ -36,7 +36,7 @@ export function findUploadFiles(
   const zipLabs = note[FEEDBACK_FILE]?.labs;
   const zip = zipLabs && `${outShown}/${FEEDBACK_FILE} (${nameLabs(zipLabs)})`;
   const gradebook = findGradebook(outFolder);
-  const askedLabs = findAskedLabs(grades.journal?.given);
+  const askedLabs = findAskedLabs(grades.journal?.given, grades.acts);
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const dueLabs = movedLabs.length > 0 && askedLabs === undefined
     ? movedLabs : [...new Set([...currentLabs, ...movedLabs])];

@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import type {Student} from '../model/grade';
-import type {ActStamps, StudentReference} from './acts';
+import type {ActLine, ActStamps, StudentReference} from './acts';
 import {Journal, lockResults} from './journal';
 import {parseLine, wholeLinesIn} from './journal-lines';
 
@@ -77,10 +77,13 @@ export function sortGiven(lines: readonly GivenLine[]): readonly GivenLine[] {
     compare(a.at, b.at) || compare(JSON.stringify(a), JSON.stringify(b)));
 }
 
-/** Returns the labs that the files for upload were last written for, if a report chose them. */
-export function findAskedLabs(lines: readonly GivenLine[] = []): readonly number[] | undefined {
-  const labs = sortGiven(lines.filter(({uploadLabs}) => uploadLabs)).at(-1)?.uploadLabs;
-  return labs?.length === 0 ? undefined : labs;
+/** Returns the labs that a report has chosen for upload. A later grading in any clone ends that. */
+export function findAskedLabs(
+  lines: readonly GivenLine[] | undefined, acts: readonly ActLine[],
+): readonly number[] | undefined {
+  const last = sortGiven(lines?.filter(({uploadLabs}) => uploadLabs) ?? []).at(-1);
+  if (last === undefined || last.uploadLabs?.length === 0) return undefined;
+  return acts.some(({type, at}) => type === 'grade' && at > last.at) ? undefined : last.uploadLabs;
 }
 
 export function givenWithout(

@@ -97,7 +97,8 @@ export class ReportMemory implements GivenMarks {
   /** Returns the lines that the journal lacks. The caller records them. */
   takeLines(): readonly GivenLine[] {
     const {uploadLabs} = this;
-    const hasOtherLabs = String(uploadLabs) !== String(findAskedLabs(this.lines) ?? []);
+    const askedLabs = findAskedLabs(this.lines, this.grades.acts) ?? [];
+    const hasOtherLabs = String(uploadLabs) !== String(askedLabs);
     const given = {
       students: [...this.newEntries.values()], columns: this.newColumns.splice(0),
       ...this.canvasLabs.takeNews(), ...hasOtherLabs && {uploadLabs},

@@ -25,7 +25,7 @@ for (const name of ['6626916c', 'given-1', 'given-2']) {
     });
 
     it('knows the labs of its last report, if its journal has them', () => {
-      expect(findAskedLabs(readGivenLines(trial.at('course/results/journal.jsonl'))))
+      expect(findAskedLabs(readGivenLines(trial.at('course/results/journal.jsonl')), []))
         .to.deep.equal(name === 'given-2' ? [1] : undefined);
     });
 

@@ -119,6 +119,14 @@ describe('a course in two clones', () => {
     }
   });
 
+  it('confirms with the zip of a grading that came after a colleague\'s report', async () => {
+    await grade(2);
+    const confirmZip = (): Promise<string> => confirm().then(readZip);
+    for (const names of await mergeBothWays(() => report('1'), () => grade(3), confirmZip)) {
+      expect(names).to.include('_300_');
+    }
+  });
+
   describe('after a report of an earlier lab', () => {
     beforeEach(async () => {
       await grade(2);
@@ -128,8 +136,7 @@ describe('a course in two clones', () => {
     function confirmInFreshClone(): Promise<string> {
       clearReports(trial.at('course/results'));
       fs.rmSync(trial.at('course/results/.answers.json'));
-      const [code] = /(?<=course confirm )[0-9a-f]{6}/.exec(statusLines(trial.open()).join('\n'))!;
-      return printedBy(() => confirmItems(trial.open(), [code]));
+      return confirm();
     }
 
     it('confirms with that lab\'s zip', async () => {
@@ -143,6 +150,11 @@ describe('a course in two clones', () => {
       expect(readZip()).to.include('_200_');
     });
   });
+
+  function confirm(): Promise<string> {
+    const [code] = /(?<=course confirm )[0-9a-f]{6}/.exec(statusLines(trial.open()).join('\n'))!;
+    return printedBy(() => confirmItems(trial.open(), [code]));
+  }
 
   function readZip(): string {
     return Object.keys(unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')))).join();
