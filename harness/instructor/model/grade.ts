@@ -309,8 +309,8 @@ export interface Grade {
   readonly unwitnessed?: readonly number[];
   /** In a course, the labs of `notGraded` that were due. They count in `pointsMost`. */
   readonly overdue?: readonly number[];
-  /** In a course, the other labs without a submission. An extension may still be running. */
-  readonly notOverdue?: readonly {readonly lab: number; readonly extendedTo?: string}[];
+  /** In a course, the other labs without a submission. Some have a deadline that is to come. */
+  readonly notOverdue?: readonly Readonly<{lab: number; isOpen: boolean; extendedTo?: string}>[];
   /** The labs of `notGraded` with a hand-in that the grader has not reached, or has failed on. */
   readonly pending?: readonly number[];
   /** The labs from which the staff withdrew a hand-in. */

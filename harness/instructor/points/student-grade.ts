@@ -248,8 +248,8 @@ function findNotOverdue(
   const lacking = labs.filter(({lab}) => of.isCourse && !isHandedIn(standing, lab, of));
   const notOverdue = lacking.map(({lab}) => {
     const [own] = ownDueDates(dates, policy, [lab]);
-    const isRunning = own?.because === 'extension' && deadlineMs(lab, dates, policy) >= of.nowMs;
-    return {lab, ...isRunning && {extendedTo: own.dueAt}};
+    const isOpen = deadlineMs(lab, dates, policy) >= of.nowMs;
+    return {lab, isOpen, ...isOpen && own?.because === 'extension' && {extendedTo: own.dueAt}};
   });
   return notOverdue.length === 0 ? {} : {notOverdue};
 }

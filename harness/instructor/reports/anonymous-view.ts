@@ -54,7 +54,8 @@ export class ClassRows {
     const isExpected = !grade.isUnlisted && !this.unmatched.has(grade.submission);
     if (isExpected && !this.hidesNames(lab)) return true;
     const {withdrawn = [], adjustments = []} = grade;
-    return labState(grade, lab) !== 'handed in nothing' || withdrawn.includes(lab) ||
+    const hasNoWork = ['handed in nothing', 'not due yet'].includes(labState(grade, lab));
+    return !hasNoWork || withdrawn.includes(lab) ||
       adjustments.some(adjustment => adjustment.lab === lab);
   }
 

@@ -10,7 +10,7 @@ import {countMembers, isWaitingSender} from './senders';
 
 /** Over several labs, a student is in the first state that applies to any of them. */
 export const LAB_STATES = [
-  'graded', 'refused', 'not graded yet', 'handed in nothing', 'excused',
+  'graded', 'refused', 'not graded yet', 'not due yet', 'handed in nothing', 'excused',
 ] as const;
 
 export type LabState = (typeof LAB_STATES)[number];
@@ -21,6 +21,7 @@ export function labState(grade: Grade, lab: number): LabState {
   if (grade.refusals?.some(refusal => refusal.lab === lab)) return 'refused';
   if (grade.pending?.includes(lab) || grade.unwitnessed?.includes(lab)) return 'not graded yet';
   if (isRefusedWhole(grade)) return 'refused';
+  if (grade.notOverdue?.some(own => own.lab === lab && own.isOpen)) return 'not due yet';
   // An upload that waits for its owner may be hers.
   return grade.maybeAlso && grade.overdue?.includes(lab) ? 'not graded yet' : 'handed in nothing';
 }

@@ -212,6 +212,12 @@ describe('missing work', () => {
         .to.have.length(1);
     });
 
+    it('counts nobody as having handed in nothing before her deadline', async () => {
+      await extend(11);
+      expect(lastLine(await grade(upTo(10))))
+        .to.include('10 graded, 1 not due yet, 1 handed in nothing');
+    });
+
     it('writes the 0 of a student whose only upload --only has skipped', async () => {
       await grade(upTo(11));
       for (const n of [0, 11]) trial.handIn(`second/u${n}`, 8, {version: `second of ${n}`});
