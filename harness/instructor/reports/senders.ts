@@ -42,5 +42,5 @@ export function sendersInWords(
 }
 
 /** Every item about waiting senders says this. */
-export const NO_TERM = 'They have no 0 for missing work, even if version 0.11.0 gave one, and ' +
-  'their maximum has only the labs that they have handed in';
+export const NO_TERM = 'They have no 0 for missing work, even if an earlier report had one, ' +
+  'and their maximum has only the labs that they have handed in';
