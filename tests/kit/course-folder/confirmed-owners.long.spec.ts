@@ -4,30 +4,26 @@ import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
+import {courseHistory} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ADA, KIM, NAMESAKE, NamesakeCourse} from './namesake-course';
+import {printedBy, tickOnEachLook} from './trial-course';
 
 const JOURNAL = 'results/journal.jsonl';
 const MATCHED = 'Matched by name alone';
 const DISPUTED = 'Two clones have confirmed different students';
-const ADA = 's2,Ada Roe,ada@school.example';
-const KIM = 's1,Kim Lee,kim@school.example';
-const NAMESAKE = 's3,Kim Lee,lee@school.example';
 
 for (const [platform, folderOf] of Object.entries({
   'Moodle': (name: string, number: number) => `${name}_50${number}_assignsubmission_file`,
   'no platform': (name: string) => name,
 })) {
   describe(`a confirmed match with ${platform}`, () => {
-    let trial: TrialCourse;
+    let trial: NamesakeCourse;
     beforeEach(async () => {
       tickOnEachLook();
-      trial = new TrialCourse({late: {}, gradebook: undefined, labs: {}});
-      listClass(KIM, ADA);
+      trial = new NamesakeCourse();
+      trial.listClass(KIM, ADA);
       trial.handIn(`lab1/${folderOf('Kim Lee', 1)}`, 8);
       trial.handIn(`lab1/${folderOf('Ada Roe', 2)}`, 6);
       await trial.grade(1, 'lab1');
@@ -37,27 +33,22 @@ for (const [platform, folderOf] of Object.entries({
       trial.remove();
     });
 
-    const listClass = (...lines: readonly string[]): string =>
-      trial.write('course/students.csv', ['id,name,email', ...lines].join('\n'));
-    const status = (): string => statusLines(trial.open()).join('\n').replace(/\s+/g, ' ');
-    const findCode = (): string => /by name alone.*?course confirm (\w{6})/.exec(status())![1]!;
+    const findCode = (): string =>
+      /by name alone.*?course confirm (\w{6})/.exec(trial.readStatus())![1]!;
     const confirm = (): Promise<string> =>
       printedBy(() => confirmItems(trial.open(), [findCode()]));
-    const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
-    const totalOf = (id: string): number => pointsByStudent(currentGrades(trial.open()))
-      .find(({who}) => who.student?.id === id)?.total ?? 0;
 
     it('stays hers after a namesake, a new id and compact, until an undo', async () => {
       await confirm();
       expect(courseHistory(trial.open()).at(-1)).to.include(
         '"matched by name alone" in lab 1 for').and.include('Kim Lee (s1)');
-      listClass(NAMESAKE, KIM.replace('s1', 's9'), ADA);
-      await report();
+      trial.listClass(NAMESAKE, KIM.replace('s1', 's9'), ADA);
+      await trial.report();
       await printedBy(() => compactCourse(trial.open()));
-      expect([totalOf('s9'), totalOf('s3')]).to.deep.equal([8, 0]);
-      expect(status()).not.to.include(MATCHED);
+      expect(trial.listTotals('s9', 's3')).to.deep.equal([8, 0]);
+      expect(trial.readStatus()).not.to.include(MATCHED);
       await printedBy(() => undoInCourse(trial.open(), 2));
-      expect(status()).to.include(MATCHED);
+      expect(trial.readStatus()).to.include(MATCHED);
     });
 
     it('settles no other lab', async () => {
@@ -71,17 +62,17 @@ for (const [platform, folderOf] of Object.entries({
 
     it('is corrected by a roster', async () => {
       await confirm();
-      listClass(KIM, ADA, NAMESAKE);
+      trial.listClass(KIM, ADA, NAMESAKE);
       const roster = trial.write('roster.csv', `file,id\n${folderOf('Kim Lee', 1)},s3\n`);
       await trial.grade(1, 'lab1', {roster});
-      expect([totalOf('s1'), totalOf('s3')]).to.deep.equal([0, 8]);
+      expect(trial.listTotals('s1', 's3')).to.deep.equal([0, 8]);
     });
 
     it('is not stored by a code in a reason', async () => {
       const request = {student: 's1', part: '1', points: '0', reason: `checked ${findCode()}`};
       await printedBy(() => adjustPoints(trial.open(), request));
-      await report();
-      expect(status()).not.to.include(MATCHED);
+      await trial.report();
+      expect(trial.readStatus()).not.to.include(MATCHED);
       expect(trial.read(JOURNAL)).not.to.include('"type":"confirm"');
     });
 
@@ -89,31 +80,31 @@ for (const [platform, folderOf] of Object.entries({
       await confirm();
       await printedBy(() => forgetInCourse(trial.open(), 's2'));
       expect(trial.read(JOURNAL)).not.to.match(/Ada|ada@/);
-      listClass(KIM, NAMESAKE);
-      expect(totalOf('s1')).to.equal(8);
+      trial.listClass(KIM, NAMESAKE);
+      expect(trial.listTotals('s1')).to.deep.equal([8]);
     });
 
     it('waits in either order if another clone has confirmed a namesake', async () => {
       trial.write(`course/${JOURNAL}`, '');
-      listClass(ADA);
+      trial.listClass(ADA);
       await trial.grade(1, 'lab1');
       const common = trial.read(JOURNAL);
-      listClass(KIM, ADA);
+      trial.listClass(KIM, ADA);
       await confirm();
       const ours = trial.read(JOURNAL).slice(common.length);
       trial.write(`course/${JOURNAL}`, common);
-      listClass(NAMESAKE, ADA);
+      trial.listClass(NAMESAKE, ADA);
       await confirm();
       const theirs = trial.read(JOURNAL).slice(common.length);
-      expect(totalOf('s3')).to.equal(8);
-      listClass(KIM, ADA, NAMESAKE);
+      expect(trial.listTotals('s3')).to.deep.equal([8]);
+      trial.listClass(KIM, ADA, NAMESAKE);
       for (const merged of [theirs + ours, ours + theirs]) {
         trial.write(`course/${JOURNAL}`, common + merged);
-        expect(['s1', 's2', 's3'].map(totalOf)).to.deep.equal([0, 6, 0]);
-        expect(status()).to.include(DISPUTED);
+        expect(trial.listTotals('s1', 's2', 's3')).to.deep.equal([0, 6, 0]);
+        expect(trial.readStatus()).to.include(DISPUTED);
       }
       await printedBy(() => undoInCourse(trial.open(), 3));
-      expect(['s1', 's2', 's3'].map(totalOf)).to.deep.equal([8, 6, 0]);
+      expect(trial.listTotals('s1', 's2', 's3')).to.deep.equal([8, 6, 0]);
     });
   });
 }

@@ -2,24 +2,18 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
-import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {notesOnLost} from '../../../harness/instructor/people/who-is-who';
-import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ADA, KIM, NAMESAKE, NamesakeCourse} from './namesake-course';
+import {printedBy, tickOnEachLook} from './trial-course';
 
-const KIM = 's1,Kim Lee,kim@school.example';
-const ADA = 's2,Ada Roe,ada@school.example';
-const NAMESAKE = 's3,Kim Lee,lee@school.example';
 const UPLOAD = 'Kim Lee_501_assignsubmission_file';
 const LEFT = 'A student of the same name was taken off students.csv';
 
 describe('namesakes in a course', () => {
-  let trial: TrialCourse;
+  let trial: NamesakeCourse;
   beforeEach(() => {
     tickOnEachLook();
-    trial = new TrialCourse({late: {}, gradebook: undefined, labs: {}});
+    trial = new NamesakeCourse();
     trial.handIn('lab1/Ada Roe_502_assignsubmission_file', 6);
   });
   afterEach(() => {
@@ -27,33 +21,27 @@ describe('namesakes in a course', () => {
     trial.remove();
   });
 
-  const listClass = (...lines: readonly string[]): string =>
-    trial.write('course/students.csv', ['id,name,email', ...lines].join('\n'));
-  const status = (): string => statusLines(trial.open()).join('\n').replace(/\s+/g, ' ');
-  const totalOf = (id: string): number => pointsByStudent(currentGrades(trial.open()))
-    .find(({who}) => who.student?.id === id)?.total ?? 0;
-
   async function reportWith(...lines: readonly string[]): Promise<void> {
-    listClass(...lines);
-    await printedBy(() => reportCourse(trial.open()));
+    trial.listClass(...lines);
+    await trial.report();
   }
 
   async function gradeWith(lines: readonly string[], ...uploads: readonly string[]): Promise<void> {
-    listClass(...lines);
+    trial.listClass(...lines);
     for (const upload of uploads) trial.handIn(`lab1/${upload}`, 8);
     await trial.grade(1, 'lab1');
   }
 
   it('leave no trace if one was added and removed between two gradings', async () => {
     await gradeWith([KIM, ADA], UPLOAD);
-    const before = status();
+    const before = trial.readStatus();
     await reportWith(KIM, ADA, NAMESAKE);
-    expect(totalOf('s1')).to.equal(0);
+    expect(trial.listTotals('s1')).to.deep.equal([0]);
     await reportWith(KIM, ADA);
-    expect(status()).to.equal(before);
+    expect(trial.readStatus()).to.equal(before);
     trial.handIn('lab2/Kim Lee_601_assignsubmission_file', 5);
     await trial.grade(2, 'lab2');
-    expect(totalOf('s1')).to.equal(13);
+    expect(trial.listTotals('s1')).to.deep.equal([13]);
   });
 
   for (const when of ['before', 'after']) {
@@ -61,31 +49,31 @@ describe('namesakes in a course', () => {
       await reportWith(KIM, ADA, NAMESAKE);
       await gradeWith(when === 'before' ? [KIM, ADA] : [KIM, ADA, NAMESAKE], UPLOAD);
       await reportWith(KIM, ADA);
-      expect(totalOf('s1')).to.equal(0);
-      expect(await printedBy(() => reportCourse(trial.open())))
+      expect(trial.listTotals('s1')).to.deep.equal([0]);
+      expect(await trial.report())
         .to.match(/s1 .*an upload of this name waits/);
-      expect(status()).to.include(LEFT).and.not.match(/Several students|Add them there/);
-      const [, code] = /same name was taken.*?course confirm (\w{6})/.exec(status())!;
+      expect(trial.readStatus()).to.include(LEFT).and.not.match(/Several students|Add them there/);
+      const [, code] = /same name was taken.*?course confirm (\w{6})/.exec(trial.readStatus())!;
       await printedBy(() => confirmItems(trial.open(), [code!]));
-      expect(totalOf('s1')).to.equal(8);
-      expect(status()).not.to.include('Kim Lee');
+      expect(trial.listTotals('s1')).to.deep.equal([8]);
+      expect(trial.readStatus()).not.to.include('Kim Lee');
     });
   }
 
   it('cannot be confirmed if both have handed in', async () => {
     await gradeWith([KIM, ADA, NAMESAKE], UPLOAD, 'Kim Lee_503_assignsubmission_file');
     await reportWith(KIM, ADA);
-    expect(status()).to.include('Several students').and.not.include(LEFT);
+    expect(trial.readStatus()).to.include('Several students').and.not.include(LEFT);
   });
 
   for (const upload of [UPLOAD, 'Kim Lee']) {
     it(`are told apart by a roster that has only the line for ${upload}`, async () => {
       await gradeWith([KIM, ADA, NAMESAKE], upload);
-      expect(status()).to.match(/Several students.*Repeat course grade, and give/)
+      expect(trial.readStatus()).to.match(/Several students.*Repeat course grade, and give/)
         .and.not.include('Add them there');
       await trial.grade(1, 'lab1', {roster: trial.write('roster.csv', `file,id\n${upload},s3\n`)});
-      expect(['s1', 's2', 's3'].map(totalOf)).to.deep.equal([0, 6, 8]);
-      expect(status()).not.to.match(/Several students|not in the roster/);
+      expect(trial.listTotals('s1', 's2', 's3')).to.deep.equal([0, 6, 8]);
+      expect(trial.readStatus()).not.to.match(/Several students|not in the roster/);
     });
   }
 });

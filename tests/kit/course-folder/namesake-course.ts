@@ -1,0 +1,34 @@
+/** A course without due dates, whose class list may have two students called Kim Lee. */
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {printedBy, TrialCourse} from './trial-course';
+
+export const KIM = 's1,Kim Lee,kim@school.example';
+export const ADA = 's2,Ada Roe,ada@school.example';
+export const NAMESAKE = 's3,Kim Lee,lee@school.example';
+
+export class NamesakeCourse extends TrialCourse {
+  constructor() {
+    super({late: {}, gradebook: undefined, labs: {}});
+  }
+
+  listClass(...lines: readonly string[]): void {
+    this.write('course/students.csv', ['id,name,email', ...lines].join('\n'));
+  }
+
+  /** Returns the status as one line. */
+  readStatus(): string {
+    return statusLines(this.open()).join('\n').replace(/\s+/g, ' ');
+  }
+
+  report(): Promise<string> {
+    return printedBy(() => reportCourse(this.open()));
+  }
+
+  listTotals(...ids: readonly string[]): readonly number[] {
+    const students = pointsByStudent(currentGrades(this.open()));
+    return ids.map(id => students.find(({who}) => who.student?.id === id)?.total ?? 0);
+  }
+}
