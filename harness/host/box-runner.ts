@@ -74,7 +74,7 @@ const readText = (text: WireText): Json => JSON.parse(text) as Json;
 
 export class BoxRunner implements LoadingBox {
   readonly clock = new BoxClock();
-  readonly limit = new WorkLimit(exceeded => this.stopAtLimit(loopFault(exceeded, this.spec)));
+  readonly limit: WorkLimit;
   environment: readonly unknown[] = [];
   private guest: Guest | undefined;
   effects: Effect[] = [];
@@ -102,6 +102,7 @@ export class BoxRunner implements LoadingBox {
     private readonly options: BoxRunnerOptions,
   ) {
     this.read = options.read ?? readText;
+    this.limit = new WorkLimit(hit => this.stopAtLimit(loopFault(hit, spec)), spec);
   }
 
   /** Compiles what the box will load, which may take long and is not the program's doing. */
@@ -273,8 +274,7 @@ export class BoxRunner implements LoadingBox {
       noteWrongCall: this.noteWrongCall,
     };
     this.environment = environmentOf(owner, this.spec.provides);
-    const program = this.loader.load(this.spec, this) as Program;
-    this.guest = program.boot(this.contextOf(input));
+    this.guest = (this.loader.load(this.spec, this) as Program).boot(this.contextOf(input));
   }
 
   private random(): number {

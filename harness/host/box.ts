@@ -8,6 +8,7 @@
  */
 import type {Original} from './added-members';
 import type {DelayReport} from './reported-delays';
+import type {FewTurns} from './work-limit';
 
 export type BoxId = string;
 
@@ -51,6 +52,8 @@ export interface BoxSpec {
   readonly isProgram?: boolean;
   /** `nowMs` of its inputs counts from 1970, as Date does, and not from a world's beginning. */
   readonly isRealTime?: boolean;
+  /** Only a run that cannot cost points may set this. */
+  readonly fewTurns?: FewTurns;
 }
 
 export interface BootInput {
@@ -136,8 +139,10 @@ export interface Fault {
   readonly stack: readonly string[];
   /** For 'not written': which function of which lab. */
   readonly todo?: {readonly lab: number; readonly functionName: string};
-  /** @deprecated It is never set, because every loop now has the same limit. */
+  /** @deprecated It is never set. */
   readonly isKnownLoop?: boolean;
+  /** For 'loop': the loop has had only few turns, and might have ended with all of them. */
+  readonly isEarly?: true;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
   /** For 'syntax': the column at which TypeScript's parser gave up. */

@@ -164,6 +164,7 @@ function checkFault(fields: Fields): Fault {
       field: text(fields, 'field', FAULT_LIMIT), writer: text(fields, 'writer', FAULT_LIMIT),
     }),
     ...(fields['isOfJson'] === true ? {isOfJson: true} : {}),
+    ...(fields['isEarly'] === true ? {isEarly: true} : {}),
     ...(fields['isOfLoading'] === true ? {isOfLoading: true} : {}),
     ...(fields['module'] === undefined ? {} : {module: text(fields, 'module', FAULT_LIMIT)}),
   };

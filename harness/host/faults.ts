@@ -90,10 +90,13 @@ export function faultAt(kind: FaultKind, text: string, stack: string, spec: BoxS
 }
 
 /** A fault for a counted limit. The student's code must be on the stack. */
-export function loopFault({text, isInLoop, isSum}: ExceededLimit, spec: BoxSpec): Fault {
+export function loopFault(exceeded: ExceededLimit, spec: BoxSpec): Fault {
+  const {text, isInLoop, isSum, isEarly, isTimed} = exceeded;
   const frames = studentFrames(String(new Error().stack), spec, Infinity);
+  if (isTimed === true) return fault('slow', text, frames.slice(0, FRAMES_SHOWN));
   const kind = isSum === true ? 'work' : 'loop';
-  if (isInLoop) return fault(kind, text, frames.slice(0, FRAMES_SHOWN));
+  const early = isEarly && {isEarly};
+  if (isInLoop) return {...fault(kind, text, frames.slice(0, FRAMES_SHOWN)), ...early};
   // The innermost call may be of any helper, so a recursion or the outermost call is named.
   return fault(kind, text, repeatedCalls(frames) ?? frames.slice(-1));
 }

@@ -21,10 +21,31 @@ export interface ExceededLimit {
   readonly isInLoop: boolean;
   /** True if the code has reached `countMax`. */
   readonly isSum?: true;
+  /** True if the loop has had only the few turns of a direct test or a first try. */
+  readonly isEarly?: true;
+  /** True if the caller of `stopLoopFrom` has asked for the stop. */
+  readonly isTimed?: true;
 }
 
+/** Gives a costly loop few turns. A short direct test adds the allowance for the box's data. */
+export type FewTurns = 'direct test' | 'first try';
+
 /** Nested loops that end may be slow, so the sum is generous. An endless loop is one loop. */
-export const STEP_LIMITS: WorkLimits = {countMax: 300_000_000, turnsMax: 100_000};
+const STEP_LIMITS: WorkLimits = {countMax: 300_000_000, turnsMax: 100_000};
+/**
+ * A loop that copies a growing array takes milliseconds for these turns, and minutes for all.
+ * Test after test may have a first try, and none fails by it, so that gets even less.
+ */
+const FEW: Readonly<Record<FewTurns, WorkLimits>> = {
+  'direct test': {turnsMax: 3_000, countMax: 10_000_000},
+  'first try': {turnsMax: 1_000, countMax: 500_000},
+};
+/** A loop that ends within these turns is never stopped early, whatever it counts. */
+const UNCHECKED_TURNS = 100;
+/** A loop is costly if its average turn counts more than this, or does work that is not counted. */
+const CHEAP_TURN_COUNT_MAX = 100;
+/** A loop nears its end as long as the sides of its comparison get closer within these turns. */
+const STALLED_TURNS_MAX = 200;
 /** A single loop may also go over all data that the box has been given, this many times. */
 const TURNS_PER_CHARACTER = 2;
 /** Long work makes its data inside the box, and gets the turns for this many characters. */
@@ -45,33 +66,53 @@ const STOPPED = Object.freeze(Object.assign(new Error('this box was stopped'), {
 export class WorkLimit {
   /** The turns and calls of all steps so far. */
   count = 0;
-  /** The count at which this step has used up its sum. The site makes it an accessor. */
+  /** Above this count, each turn and call is checked. A clock may make it an accessor. */
   declare countMax: number;
   /** The most turns of one loop in this step. It also limits the links of a chain of promises. */
   turnsMax = 0;
+  /** Beyond this many turns, a loop asks `isTooLong`. */
+  turnsUnchecked = 0;
+  /** The count at the last turn or call whose code may do work that is not counted. */
+  uncountedAt = -1;
   /** This step's calls of functions that make a promise. */
   promises = 0;
+  private readonly limits: WorkLimits;
+  private readonly fewTurns: FewTurns | undefined;
   private stepBeganAt = 0;
   private characters = 0;
-  private isLongWork = false;
+  isLongWork = false;
   private isStopped = false;
+  /** Each long loop's smallest distance from its end, by the count at which it began. */
+  private closestByLoop: Map<number, {distance: number; turns: number}> | undefined;
+  private overdue: {readonly count: number; readonly text: string} | undefined;
 
   /** @param onExceeded is called once in a step, while the student's code is on the stack. */
   constructor(
     private readonly onExceeded: (exceeded: ExceededLimit) => void,
-    private readonly limits = STEP_LIMITS,
+    {limits = STEP_LIMITS, fewTurns}: {limits?: WorkLimits; fewTurns?: FewTurns | undefined} = {},
   ) {
+    this.limits = limits;
+    this.fewTurns = fewTurns;
     this.countMax = 0;
   }
 
   /** @param newCharacters the length of the data that arrives with this step. */
   beginStep(newCharacters = 0): void {
     this.isStopped = false;
+    this.overdue = undefined;
+    this.closestByLoop = undefined;
     this.characters += newCharacters;
     this.stepBeganAt = this.count;
     this.countMax = this.count + this.limits.countMax;
     this.turnsMax = this.limits.turnsMax + TURNS_PER_CHARACTER * this.characters;
+    this.turnsUnchecked = this.fewTurns === undefined ? this.turnsMax : UNCHECKED_TURNS;
     this.promises = 0;
+  }
+
+  /** Gives each loop and chain of promises only so many turns, until the next step. */
+  lowerTurns(turnsMax: number): void {
+    this.turnsMax = turnsMax;
+    this.turnsUnchecked = turnsMax;
   }
 
   beginLongWork(): void {
@@ -80,15 +121,51 @@ export class WorkLimit {
   }
 
   /**
+   * A loop always gets all its turns if they are cheap, or if it nears its end.
+   *
+   * @param sides are the values that the loop's condition has compared last, if it compares any.
+   */
+  isTooLong(beganAt: number, turns: number, ...sides: readonly unknown[]): boolean {
+    if (turns > this.turnsMax) return true;
+    const few = FEW[this.fewTurns!];
+    const used = this.count - beganAt;
+    const allowance = this.fewTurns === 'direct test' ? TURNS_PER_CHARACTER * this.characters : 0;
+    if (turns <= few.turnsMax + allowance && used <= few.countMax) return false;
+    if (used <= CHEAP_TURN_COUNT_MAX * turns && this.uncountedAt <= beganAt) return false;
+    const [left, right] = sides;
+    if (typeof left !== 'number' || typeof right !== 'number') return true;
+    const distance = Math.abs(left - right);
+    this.closestByLoop ??= new Map();
+    const closest = this.closestByLoop.get(beganAt);
+    const hasStalled = closest !== undefined && !(distance < closest.distance);
+    if (hasStalled) return turns - closest.turns > STALLED_TURNS_MAX;
+    this.closestByLoop.set(beganAt, {distance, turns});
+    return false;
+  }
+
+  /** Stops the innermost loop that has run since this count, at its next turn in this step. */
+  stopLoopFrom(count: number, text: string): void {
+    this.countMax = -1;
+    this.overdue = {count, text};
+  }
+
+  /**
    * Judges a loop that has passed a limit, and returns the count from which it is measured now.
    *
    * @param beganAt the count at which the loop began.
    */
-  checkLoop(beganAt: number): number {
+  checkLoop(beganAt: number, turns: number): number {
+    if (this.overdue !== undefined && !this.isSearchOver) {
+      if (beganAt >= this.overdue.count) return beganAt;
+      this.stop({text: this.overdue.text, isInLoop: true, isTimed: true});
+    }
     if (this.count <= this.countMax) {
       // A loop that awaits or reports progress has made its turns in several steps.
       if (beganAt < this.stepBeganAt) return this.count;
-      this.stop({text: `a loop ran more than ${this.limits.turnsMax} times`, isInLoop: true});
+      const isEarly = turns <= this.turnsMax;
+      const {turnsMax} = isEarly ? FEW[this.fewTurns!] : this.limits;
+      const text = `a loop ran more than ${Math.min(turnsMax, turns - 1)} times`;
+      this.stop({text, isInLoop: true, ...isEarly && {isEarly}});
     }
     const hasUsedTheSum = this.count - beganAt > this.limits.countMax / 2;
     if (hasUsedTheSum || this.isSearchOver) this.stopForSum({isInLoop: hasUsedTheSum});
@@ -138,7 +215,8 @@ export class WorkLimit {
   }
 
   private get isSearchOver(): boolean {
-    return this.isStopped || this.count > this.countMax + SEARCH_SHARE * this.limits.countMax;
+    const used = this.count - this.stepBeganAt;
+    return this.isStopped || used > (1 + SEARCH_SHARE) * this.limits.countMax;
   }
 
   private stopForSum({isInLoop}: Pick<ExceededLimit, 'isInLoop'>): never {

@@ -27,8 +27,7 @@ function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): reado
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
     if (loop !== undefined) {
-      return `${counted(alike.length, 'test')} did not run: three others were stopped at the ` +
-        `same line, in ${loop}.`;
+      return `${counted(alike.length, 'test')} will run once ${loop} is fixed.`;
     }
     const worth = roundPoints(alike.reduce((sum, one) => sum + one.points, 0));
     return [

@@ -10,6 +10,7 @@ import type {Standing} from '../progress/standing';
 import type {Unit} from '../progress/units';
 import {output} from '../report/output';
 import {SHORT_EVENTS} from '../scenario/bounded-runs';
+import {LoopGuard} from '../scenario/first-tries';
 import {endedInLoop, endedInTimeout} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
@@ -34,6 +35,8 @@ export async function recheckSteps(
 ): Promise<ReadonlyMap<Unit, readonly ScenarioResult[]>> {
   const {subject, host, asked, signal} = recheck;
   const resultsByUnit = new Map<Unit, ScenarioResult[]>();
+  const guard = new LoopGuard();
+  const running = {subject, host, explain: false, keepsPrints: true};
   for (const standing of standings) {
     const {unit, outdatedTests, passedSteps} = standing;
     const results: ScenarioResult[] = [];
@@ -50,7 +53,8 @@ export async function recheckSteps(
       if (definition.options.isLong === true && isKnownBroken(standing, stepNumber)) continue;
       signal?.throwIfAborted();
       output.showProgress(`Testing ${unit.heading} again, because its code has changed`);
-      const result = await resultOf(definition, {subject, host, explain: false, keepsPrints: true});
+      const result = await guard.run(definition, running, code => resultOf(definition, code));
+      if (result === undefined) return resultsByUnit;
       results.push(result);
       // Each further test might wait for the same loop.
       if (endedInLoop(result.shown) || endedInTimeout(result.shown)) return resultsByUnit;

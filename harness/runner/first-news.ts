@@ -16,7 +16,10 @@ import type {ScenarioResult} from '../scenario/outcome';
 /** The first failure waits for this many events of other tests, which is a fraction of a second. */
 const FURTHER_EVENTS_MAX = 15_000;
 
-type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
+/** A test that might wait for a loop has no result. */
+type Run = (
+  definition: ScenarioDefinition, how?: {readonly isFirstTry: boolean},
+) => Promise<ScenarioResult | undefined>;
 
 /** Returns the first test that has failed, if any has. */
 export async function tellFirstNews(
@@ -31,8 +34,15 @@ export async function tellFirstNews(
   const direct = short.filter(({options}) => options.isUngraded);
   const retried = lastFailures.flatMap(test => [...listShorterTests(test, direct), test]);
   const early = [...new Set([...retried, ...direct, ...rows, ...short])];
+  // A direct test stops a costly loop at once. So a test that meets one waits until those have run.
+  const lastDirectAt = early.findLastIndex(test => direct.includes(test));
   for (const [position, definition] of early.entries()) {
-    const result = await run(definition);
+    const isFirstTry = position < lastDirectAt;
+    const result = await run(definition, {isFirstTry});
+    if (result === undefined) {
+      if (isFirstTry) early.splice(lastDirectAt + 1, 0, definition);
+      continue;
+    }
     if (result.verdict !== 'failed') {
       if (definition === lastFailures[0]) report.news(result);
       continue;
@@ -66,7 +76,9 @@ async function runFurther(
     const {shown, seedsRun} = [...resultsByTest.values()].at(-1)!;
     events += shown.events * seedsRun;
     if (events > FURTHER_EVENTS_MAX || isCostly(shown) || shown.failure?.parts.isDirect) return;
-    resultsByTest.set(test, await run(test));
+    const result = await run(test);
+    if (result === undefined) return;
+    resultsByTest.set(test, result);
   }
 }
 

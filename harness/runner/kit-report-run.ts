@@ -14,6 +14,7 @@ import type {NotRun} from '../report/report-ending';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {describeScenario, resultOf} from '../scenario/results';
+import type {ResultOptions} from '../scenario/results';
 import {computedOnce} from '../system/computed-once';
 import type {KitSpecRun} from './makers-tools';
 import {hasOnlyLabs, scenariosAmong} from './mocha-choice';
@@ -42,7 +43,7 @@ export class KitReportRun implements ReportedRun {
     private readonly run: TestRun, {running, shown}: RunSetup, {labs, examples, kit}: MochaFiles,
   ) {
     this.shown = shown;
-    this.turns = new Turns(running, {run: test => this.findResult(test), signal: shown.signal});
+    this.turns = new Turns(running, {run: this.findResult.bind(this), signal: shown.signal});
     this.kitSpecs = startKitSpecs(kit, run);
     this.files = [...labs, ...examples, ...this.kitSpecs === undefined ? kit : []];
   }
@@ -97,9 +98,11 @@ export class KitReportRun implements ReportedRun {
     this.report!.unreached({scenarios, plainCount});
   }
 
-  private async findResult(definition: ScenarioDefinition): Promise<ScenarioResult> {
+  private async findResult(
+    definition: ScenarioDefinition, running: ResultOptions,
+  ): Promise<ScenarioResult> {
     const prepared = this.judgedResults?.get(definition) ?? this.secondCore?.take(definition);
-    return prepared ?? resultOf(definition, this.turns.running);
+    return prepared ?? resultOf(definition, running);
   }
 
   /** A judge sees all results first, and chooses those that are reported. */

@@ -51,6 +51,11 @@ export class MochaTimeouts {
     this.cpuMsBeforeTest = readCpuMs();
   }
 
+  /** Whether the running test has used more CPU time than its timeout allows. */
+  isOverdue(test: Mocha.Runnable): boolean {
+    return test.timeout() > 0 && readCpuMs() - this.cpuMsBeforeTest > test.timeout();
+  }
+
   private replaceTimer(prototype: Runnable, makeError: Runnable['_timeoutError']): void {
     const {cancelsByRunnable} = this;
     const {resetTimeout: resetOwnTimer, clearTimeout: clearOwnTimer} = prototype;

@@ -14,6 +14,7 @@ import type {PostponedTest} from '../report/postponed-lines';
 import {fullTitleOf} from '../report/scenario-list';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {LoopGuard} from '../scenario/first-tries';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {groupedBy} from '../system/grouped-by';
@@ -82,10 +83,12 @@ function findOpenLabNeededBy(
 async function passesAll(
   tests: readonly ScenarioDefinition[], {subject, host, signal}: Postponing,
 ): Promise<boolean> {
+  const guard = new LoopGuard();
   for (const test of tests.filter(canRunHere)) {
     signal?.throwIfAborted();
-    const {verdict} = await resultOf(test, {subject, host, explain: false});
-    if (verdict !== 'passed') return false;
+    const result =
+      await guard.run(test, {subject, host, explain: false}, running => resultOf(test, running));
+    if (result?.verdict !== 'passed') return false;
   }
   return true;
 }

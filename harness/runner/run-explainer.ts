@@ -12,9 +12,9 @@ import {output} from '../report/output';
 import type {ExplainedProblems, ProblemTeller} from '../report/problem-lines';
 import {allowsTrialEdits} from '../scenario/course';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {endedInCostlyLoop, waitedForLoop} from '../scenario/loops';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
-import {RepeatedLoop} from '../scenario/repeated-loop';
 import {explainFirstProblem, explainProblems, finishExplaining} from './explain-problems';
 import type {EarlyProblem, FinishedRun} from './explain-problems';
 import {isSelection, isVerbose, isWholeStep} from './test-options';
@@ -63,7 +63,11 @@ export class RunExplainer {
     ofStep: DefinitionsByResult, {failed, tests}: Pick<TestsAhead, 'failed' | 'tests'>,
   ): Promise<DefinitionsByResult> {
     output.showProgress('Running the tests that explain the failure');
-    this.ofEarlierSteps ??= await runEarlierSteps(failed, tests, this.tests.running);
+    const outcomes = [...ofStep.keys()].map(({shown}) => shown);
+    // Even few turns may wait for a loop that only the clock or the sum has stopped.
+    if (outcomes.some(waitedForLoop)) this.ofEarlierSteps ??= new Map();
+    const running = {...this.tests.running, isAfterLoop: outcomes.some(endedInCostlyLoop)};
+    this.ofEarlierSteps ??= await runEarlierSteps(failed, tests, running);
     return new Map([...this.ofEarlierSteps, ...ofStep]);
   }
 
@@ -84,19 +88,15 @@ export class RunExplainer {
   }
 }
 
-/** Returns undefined if the code does not load, or if test after test waits for the same loop. */
+/** Returns undefined if the code does not load. */
 async function runAhead(
-  {tests, failed, run, isSkipped}: TestsAhead,
+  {tests, failed, run}: TestsAhead,
 ): Promise<DefinitionsByResult | undefined> {
-  if (failedToLoad((await run(failed)).shown)) return undefined;
+  if (failedToLoad((await run(failed))!.shown)) return undefined;
   const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
-  const loops = new RepeatedLoop();
   for (const test of tests.filter(testsOneFunctionOrObject)) {
-    if (loops.placeIn(test.lab) !== undefined) return undefined;
-    if (isSkipped(test)) continue;
     const result = await run(test);
-    loops.note(result);
-    definitionsByResult.set(result, test);
+    if (result !== undefined) definitionsByResult.set(result, test);
   }
   return definitionsByResult;
 }

@@ -1,8 +1,11 @@
 /**
  * Gives each scenario its result when its turn comes, under mocha or on the site.
  *
- * Promises: a scenario runs at most once. One that has run early only waits for its turn.
- * Read next: first-news.ts; run-explainer.ts; slow-failures.ts; mocha-tests.ts.
+ * Promises: a scenario gets at most one result. One that has run early only waits for its turn.
+ * After a costly loop, each test gets only a first try. That may leave it out, but changes no
+ * verdict.
+ * Read next: first-news.ts; scenario/first-tries.ts; run-explainer.ts; slow-failures.ts;
+ * mocha-tests.ts.
  */
 import {variables} from '../host/surroundings';
 import type {ConsoleReportOptions} from '../report/console-report';
@@ -11,29 +14,38 @@ import {output} from '../report/output';
 import type {NotRun} from '../report/report-ending';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {endedInCountedLoop} from '../scenario/loops';
+import {tryWithFewTurns} from '../scenario/first-tries';
+import {
+  endedInCostlyLoop, endedInCountedLoop, endedInLoop, waitedForLoop,
+} from '../scenario/loops';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
-import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {tellFirstNews} from './first-news';
 import type {SlowFailures} from './slow-failures';
 
+/** Even few turns of a loop may be slow. So this many stops leave out the rest of a lab. */
+const STOPS_MAX = 3;
+
 export interface TurnOptions {
   /** Replaces `resultOf`, for a caller that has some results already. */
-  readonly run?: (definition: ScenarioDefinition) => Promise<ScenarioResult>;
+  readonly run?: typeof resultOf;
+  /** Gets each result as soon as it is known, which may be before its turn. */
+  readonly onVerdict?: (definition: ScenarioDefinition, result: ScenarioResult) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
 export class Turns {
-  private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult>();
-  private readonly loops = new RepeatedLoop();
+  private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult | undefined>();
+  private readonly stopsByLab = new Map<number, number>();
   /** The report may have told the failure of one of these, so none is left out. */
   private readonly ranAhead = new Set<ScenarioDefinition>();
   private slowFailures: SlowFailures | undefined;
   private mayLeaveOutLongTests = false;
   private hasLooped = false;
+  /** The place of the first costly loop that has ended a test. */
+  private costlyLoop: string | undefined;
   private testCount: number | undefined;
 
   constructor(readonly running: ResultOptions, private readonly options: TurnOptions = {}) {}
@@ -50,20 +62,19 @@ export class Turns {
     const opening = await shown.openingLines?.(report.options) ?? [];
     const first = opening.length > 0 ? runnable[0] : undefined;
     // A file that does not load breaks the earlier steps too, and has a report of its own.
-    const hasLoaded = first === undefined || !failedToLoad((await this.runOnce(first)).shown);
-    if (hasLoaded) report.notice(opening);
+    const tried = first && await this.runOnce(first, {isFirstTry: true});
+    if (tried === undefined || !failedToLoad(tried.shown)) report.notice(opening);
     // With --bail, a test that ran early might never get its turn.
     if (shown.bails === true) return;
-    const failed =
-      await tellFirstNews(runnable, test => this.runOnce(test), {report, before: shown.before});
+    const failed = await tellFirstNews(
+      runnable, (test, how) => this.runOnce(test, how), {report, before: shown.before});
     if (failed === undefined) return;
-    const run = (test: ScenarioDefinition): Promise<ScenarioResult> => {
+    const run = (test: ScenarioDefinition): Promise<ScenarioResult | undefined> => {
       this.ranAhead.add(test);
       return this.runOnce(test);
     };
     const {plain, colour} = report.options;
-    const isSkipped = (test: ScenarioDefinition): boolean => this.isSkippedAfterLoop(test);
-    const ahead = {tests: runnable, failed, run, isSkipped};
+    const ahead = {tests: runnable, failed, run};
     const explained = await shown.explainEarly?.({plain, colour}, ahead);
     if (explained === undefined) return;
     report.tellEarly(explained);
@@ -72,30 +83,21 @@ export class Turns {
 
   async take(definition: ScenarioDefinition): Promise<ScenarioResult | NotRun> {
     if (!canRunHere(definition)) return {...describeScenario(definition), needsNode: true};
-    const leftOut = this.ranAhead.has(definition) ? undefined : await this.leaveOut(definition);
-    if (leftOut !== undefined) return leftOut;
+    const isLeftOut = !this.ranAhead.has(definition) &&
+      await this.slowFailures?.leavesOut(definition, this.running);
+    if (isLeftOut === true) return describeScenario(definition);
     const result = await this.runOnce(definition);
+    if (result === undefined) return this.describeLeftOut(definition);
     await this.running.onResult?.(definition, result);
-    this.loops.note(result);
     if (result.verdict === 'failed') this.noteFailure(definition, result);
     return result;
   }
 
-  /** Returns undefined if the test must run. */
-  private async leaveOut(definition: ScenarioDefinition): Promise<NotRun | undefined> {
-    const loop = this.loops.placeIn(definition.lab);
-    if (loop !== undefined) return {...describeScenario(definition), loop};
-    if (this.isSkippedAfterLoop(definition)) {
-      return {...describeScenario(definition), isAfterLoop: true};
-    }
-    const isLeftOut = await this.slowFailures?.leavesOut(definition, this.running);
-    return isLeftOut === true ? describeScenario(definition) : undefined;
-  }
-
-  /** With a long test's data, each turn of the same loop may be so slow that only a clock helps. */
-  private isSkippedAfterLoop(definition: ScenarioDefinition): boolean {
-    const {isLong = false} = definition.options;
-    return isLong && this.hasLooped && !this.resultsByTest.has(definition);
+  private describeLeftOut(definition: ScenarioDefinition): NotRun {
+    const loop = this.costlyLoop;
+    const isLong = definition.options.isLong === true;
+    const reason = isLong || loop === undefined ? {isAfterLoop: true as const} : {loop};
+    return {...describeScenario(definition), ...reason};
   }
 
   private noteFailure(definition: ScenarioDefinition, result: ScenarioResult): void {
@@ -105,16 +107,46 @@ export class Turns {
     this.slowFailures.note(definition, result);
   }
 
-  private async runOnce(definition: ScenarioDefinition): Promise<ScenarioResult> {
-    const {resultsByTest, testCount, options: {run, signal}} = this;
+  /** Returns undefined if the test might wait for a loop. It then has no verdict. */
+  private async runOnce(
+    definition: ScenarioDefinition, {isFirstTry = false} = {},
+  ): Promise<ScenarioResult | undefined> {
+    const {resultsByTest, testCount, running, options: {run = resultOf, signal}} = this;
     signal?.throwIfAborted();
     if (testCount !== undefined) {
       output.showProgress(`${resultsByTest.size} of ${testCount} tests are done`);
     }
-    const result = resultsByTest.get(definition) ??
-      await (run?.(definition) ?? resultOf(definition, this.running));
-    resultsByTest.set(definition, result);
-    this.hasLooped ||= endedInCountedLoop(result.shown);
+    if (resultsByTest.has(definition)) return resultsByTest.get(definition);
+    const {isLong = false, isUngraded = false} = definition.options;
+    if ((this.stopsByLab.get(definition.lab) ?? 0) >= STOPS_MAX) return undefined;
+    // With a long test's data, each turn of the same loop may be so slow that only a clock helps.
+    if (isLong && this.hasLooped) return undefined;
+    const isAfterLoop = this.costlyLoop !== undefined;
+    // A short direct test has few turns in any case, and a long one needs all.
+    const result = (isFirstTry || isAfterLoop) && !isUngraded
+      ? await tryWithFewTurns(running, limited => run(definition, limited))
+      : await run(definition, running);
+    if (result !== undefined || isAfterLoop) resultsByTest.set(definition, result);
+    if (result !== undefined) this.noteResult(definition, result);
+    else if (isAfterLoop) this.countStops(definition, 1);
     return result;
+  }
+
+  private noteResult(definition: ScenarioDefinition, result: ScenarioResult): void {
+    const {shown} = result;
+    const {isLong = false, isUngraded = false} = definition.options;
+    const place = shown.failure?.parts.stack?.[0];
+    if (place !== undefined && endedInCostlyLoop(shown)) {
+      // A test that waits although it has few turns shows that a first try would wait too.
+      const hadFewTurns = isUngraded ? !isLong : this.costlyLoop !== undefined;
+      this.countStops(definition, hadFewTurns && waitedForLoop(shown) ? STOPS_MAX : 1);
+      this.costlyLoop ??= place;
+    }
+    this.hasLooped ||= endedInCountedLoop(shown) || endedInLoop(shown);
+    this.options.onVerdict?.(definition, result);
+  }
+
+  private countStops({lab}: ScenarioDefinition, count: number): void {
+    this.stopsByLab.set(lab, (this.stopsByLab.get(lab) ?? 0) + count);
   }
 }

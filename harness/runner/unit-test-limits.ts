@@ -41,7 +41,21 @@ interface UnitTestHooks extends RootHookObject {
   readonly afterAll: Mocha.Func[];
 }
 
-const limit = new WorkLimit(throwEndless);
+/** A costly loop would need hours for all its turns. So it ends when its test has timed out. */
+class UnitTestLimit extends WorkLimit {
+  test: Mocha.Test | undefined;
+  /** The run's later tests do not wait for such a loop again. */
+  hasWaited = false;
+
+  override isTooLong(beganAt: number, turns: number, ...sides: readonly unknown[]): boolean {
+    if (turns > this.turnsMax) return true;
+    if (!super.isTooLong(beganAt, turns, ...sides)) return false;
+    this.hasWaited ||= this.test !== undefined && timeouts.isOverdue(this.test);
+    return this.hasWaited;
+  }
+}
+
+const limit = new UnitTestLimit(throwEndless, {fewTurns: 'first try'});
 const timeouts = new MochaTimeouts();
 const countedFolders = new Set<string>();
 const watchRejections = computedOnce(() =>
@@ -65,7 +79,7 @@ export function limitUnitTests(folder: string): UnitTestHooks {
   let resumeFakeClock: (() => void) | undefined;
   let rootTestCount = 0;
   return {
-    beforeAll(this: Mocha.Context) { timeouts.install(this.runnable()); },
+    beforeAll: beginRun,
     beforeEach: [function unawaitedPromises(this: Mocha.Context, done) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
       if (test.scenario === undefined) done();
@@ -74,6 +88,7 @@ export function limitUnitTests(folder: string): UnitTestHooks {
       limit.beginStep();
       timeouts.beginTest();
       const test: Mocha.Test & TestWithResult = this.currentTest!;
+      limit.test = test;
       if (test.scenario !== undefined) resumeFakeClock = runOnRealClock(test);
       else if (isLabExample(test.file ?? '')) resumeFakeClock = suspendFakeClock();
       rootTestCount = this.runnable().parent!.tests.length;
@@ -100,6 +115,11 @@ export function limitUnitTests(folder: string): UnitTestHooks {
       });
     }],
   };
+}
+
+function beginRun(this: Mocha.Context): void {
+  timeouts.install(this.runnable());
+  limit.hasWaited = false;
 }
 
 function noteNestedTests(test: Mocha.Test, suite: Mocha.Suite, countBefore: number): void {

@@ -9,6 +9,7 @@ import {findStepNumber} from '../progress/units';
 import {fullTitleOf} from '../report/scenario-list';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {tryWithFewTurns} from '../scenario/first-tries';
 import {isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
@@ -17,7 +18,11 @@ import type {ResultOptions} from '../scenario/results';
 import {readUnitOf, testsOneFunctionOrObject} from './test-steps';
 
 type DefinitionsByResult = ReadonlyMap<ScenarioResult, ScenarioDefinition>;
-type Running = Pick<ResultOptions, 'subject' | 'host'>;
+
+interface Running extends Pick<ResultOptions, 'subject' | 'host'> {
+  /** After a costly loop, a graded test gets only a first try. */
+  readonly isAfterLoop?: boolean;
+}
 
 export interface DirectResult {
   readonly definition: ScenarioDefinition;
@@ -33,8 +38,9 @@ export async function runEarlierSteps(
   failed: ScenarioDefinition, selected: readonly ScenarioDefinition[], running: Running,
 ): Promise<DefinitionsByResult> {
   const unit = readUnitOf(failed);
-  const isQuick = ({seeds, options}: ScenarioDefinition): boolean =>
-    options.isUngraded === true || seeds.length === 1 && options.isSearched !== true;
+  const isQuick = ({seeds, options}: ScenarioDefinition): boolean => (options.isUngraded === true
+    ? options.isLong !== true || running.isAfterLoop !== true
+    : seeds.length === 1 && options.isSearched !== true);
   const earlier = registry.homeScenariosOf(unit).filter(test =>
     testsOneFunctionOrObject(test) && isQuick(test) && canRunHere(test) &&
     !selected.includes(test) && stepOf(test) < stepOf(failed));
@@ -62,11 +68,15 @@ function stepOf(test: ScenarioDefinition): number {
 }
 
 async function runUntilCostly(
-  tests: readonly ScenarioDefinition[], {subject, host}: Running,
+  tests: readonly ScenarioDefinition[], {subject, host, isAfterLoop}: Running,
 ): Promise<readonly DirectResult[]> {
+  const running = {subject, host, explain: false};
   const results: DirectResult[] = [];
   for (const definition of tests) {
-    const result = await resultOf(definition, {subject, host, explain: false});
+    const result = isAfterLoop === true && definition.options.isUngraded !== true
+      ? await tryWithFewTurns(running, limited => resultOf(definition, limited))
+      : await resultOf(definition, running);
+    if (result === undefined) break;
     results.push({definition, result, step: stepOf(definition)});
     // Each further test might wait for the same loop.
     if (isCostly(result.shown)) break;

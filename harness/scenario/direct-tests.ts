@@ -16,6 +16,7 @@ import type {Scene} from './definition';
 import {DIRECT_BOX, REJECTED} from './fault-watch';
 import {folderOf, labNumbered} from './labs';
 import {scenario, section} from './language';
+import {isTimeout} from './loops';
 import {registry} from './registry';
 import {announceWork} from './watched-test';
 
@@ -67,7 +68,7 @@ function groupTitle({step, isFirst}: ListedTest): string {
 }
 
 async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
-  const news = {passedCase: -1};
+  const news: BoxRun['news'] = {passedCase: -1};
   // A case makes all its calls within one event, so a count of events would mislead.
   announceWork(found.test.work ?? howMany(found.test.cases.length, 'case'));
   while (news.passedCase < found.test.cases.length - 1) {
@@ -76,6 +77,8 @@ async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
       await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: false}));
     } catch (error) {
       if (!(error instanceof LabFailure)) throw error;
+      // The first case has had a box of its own, and a repetition would wait for the clock again.
+      if (news.isTimedOut && news.passedCase === passedBefore) throw error;
       const lastSuspect = Math.min(news.passedCase + 1, found.test.cases.length - 1);
       // A rejection that nobody awaits is reported only after the later cases have passed.
       if (error.parts.rule === REJECTED) news.passedCase = passedBefore;
@@ -89,7 +92,7 @@ async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
 
 export interface BoxRun {
   /** The run begins after `passedCase`, and keeps this up to date. */
-  readonly news: {passedCase: number; story?: CaseStory};
+  readonly news: {passedCase: number; story?: CaseStory; isTimedOut?: boolean};
   readonly tellsStory: boolean;
 }
 
@@ -116,6 +119,8 @@ export async function runInBox(
     answer = hasEnded ? JSON.parse(call.value!) as DirectAnswer : {mismatch: NEVER_ENDS};
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
+    news.isTimedOut = world.trace.steps
+      .some(step => step.kind === 'effect' && isTimeout(step.effect));
     const stopped = {...found, story: news.story};
     if (overrun === undefined) throw loadFailures().failureOfFault(error.parts, stopped);
     const {failureOfOverrun} = require('./direct-overrun') as typeof import('./direct-overrun');

@@ -48,8 +48,8 @@ interface Rule {
 const UNFINISHED_INPUT: Rule = {
   id: 'finishes-each-input',
   rule: 'every call must return',
-  why: 'None of your other code can run until this call returns. The loop is in the innermost ' +
-    'function below, or in one that calls it.',
+  why: 'None of your other code can run until this call returns. The loop is in the function ' +
+    'with that line, or in one that calls it.',
 };
 
 const WHY_TIMED = 'The kit counts loops and calls, but it cannot count work inside a built-in ' +
@@ -145,7 +145,7 @@ const WHY_JSON = 'Messages, records and commands travel as JSON text. A value th
 const UNFINISHED_CALL: Omit<Rule, 'id'> = {
   rule: 'every call must return',
   why: 'Does it keep finding the same state, or compare everything with everything? The loop is ' +
-    'in the innermost function below, or in one that calls it.',
+    'in the function with that line, or in one that calls it.',
 };
 
 const THROW_WHILE_LOADING: Omit<Rule, 'id'> = {

@@ -28,6 +28,11 @@ export function isTimeout(effect: Effect | undefined): boolean {
   return effect?.kind === 'fault' && effect.fault === 'slow';
 }
 
+/** Whether a costly loop has used up the few turns of a direct test or a first try. */
+export function isEarlyStop(effect: Effect | undefined): boolean {
+  return effect?.kind === 'fault' && effect.isEarly === true;
+}
+
 export function endedInTimeout(outcome: Outcome): boolean {
   return isTimeout(lastEffect(outcome));
 }
@@ -47,6 +52,11 @@ export function endedInCountedLoop(outcome: Outcome): boolean {
 export function waitedForLoop(outcome: Outcome): boolean {
   const effect = lastEffect(outcome);
   return effect?.kind === 'fault' && isLoop(effect) && effect.fault !== 'loop';
+}
+
+/** Whether a run ended in a loop for which a test with the full limits would wait seconds. */
+export function endedInCostlyLoop(outcome: Outcome): boolean {
+  return waitedForLoop(outcome) || isEarlyStop(lastEffect(outcome));
 }
 
 /** Whether a run is too costly to repeat for the sake of a better report. */

@@ -204,7 +204,10 @@ export class Rig {
           this.hasLongLife = true;
           if (skipsLongLife === true) throw new Error('this run is too long to be repeated');
         }
-        world.add({id, program: PROGRAMS[program], modules}, group);
+        // A long direct test makes much data inside its box.
+        const isSmall = program === 'direct' && options.isLong !== true;
+        const limit = isSmall && {fewTurns: 'direct test' as const};
+        world.add({id, program: PROGRAMS[program], modules, ...limit}, group);
         if (group.length === 1) world.notice({kind: 'apart', box: id});
         if (program === 'silent') world.notice({kind: 'played', box: id});
         world.boot(id);

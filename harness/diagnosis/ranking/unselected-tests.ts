@@ -8,7 +8,8 @@
  */
 import {testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
-import {endedInLoop} from '../../scenario/loops';
+import {LoopGuard} from '../../scenario/first-tries';
+import {endedInLoop, waitedForLoop} from '../../scenario/loops';
 import type {Outcome} from '../../scenario/outcome';
 import {registry} from '../../scenario/registry';
 import type {RunOptions} from '../../scenario/run';
@@ -30,12 +31,15 @@ export async function unselectedThatPass(
   let laterFailures = 0;
   const budget = whole?.share(EVENTS_MAX);
   const outcomesByTest = new Map<ScenarioDefinition, Outcome>();
+  const guard = new LoopGuard();
   for (const definition of nearestFirst) {
     if (budget?.allows() === false) break;
     const isLater = offset(definition) > 0;
     if (isLater && laterFailures >= LATER_FAILURES_MAX) continue;
     const seed = definition.seeds[0]!;
-    const outcome = await runIfShort(definition, {subject, host, budget, seed});
+    const outcome = await guard.run(definition, {subject, host, budget, seed},
+      run => runIfShort(definition, run));
+    if (outcome !== undefined && waitedForLoop(outcome)) break;
     if (outcome?.verdict === 'passed') outcomesByTest.set(definition, outcome);
     else if (isLater && outcome !== undefined) {
       laterFailures += endedInLoop(outcome) ? LATER_FAILURES_MAX : 1;

@@ -36,6 +36,8 @@ export type TrialVerdict = 'passed' | 'failed' | 'unclear' | 'long';
 
 /** The stack has room for this many calls. A longer buffer costs as much as dozens of trials. */
 const TRIAL_LIMITS: WorkLimits = {countMax: 2_000, turnsMax: Infinity, bufferLengthMax: 4_000_000};
+/** Most edits leave an endless loop as it is, and each of its turns may be slow. */
+const ENDLESS_TURNS_MAX = 200;
 /** A repaired cluster sends heartbeats where the failed one was silent, and needs more events. */
 const CATCH_UP_EVENTS_MAX = 5_000;
 const TURNS_PER_EVENT = 12;
@@ -47,8 +49,9 @@ export class TrialRuns {
   hasWaited = false;
   private readonly host: InProcessHost;
   private readonly subject: Subject;
-  private readonly limit = new WorkLimit(() => { this.isUnclear = true; }, TRIAL_LIMITS);
+  private readonly limit = new WorkLimit(() => { this.isUnclear = true; }, {limits: TRIAL_LIMITS});
   private isUnclear = false;
+  private isEndless = false;
 
   constructor(
     subject: Subject, watchdog: Guard, private readonly budget: RerunBudget, reach?: Reach,
@@ -61,6 +64,7 @@ export class TrialRuns {
       watchdog: {
         enter: () => {
           this.limit.beginStep();
+          if (this.isEndless) this.limit.lowerTurns(ENDLESS_TURNS_MAX);
           watchdog.enter();
         },
         // Tests of long work ask for patience. They take as long as a hundred other trials.
@@ -91,6 +95,7 @@ export class TrialRuns {
   ): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
+    this.isEndless = isEndless === true;
     const countBefore = this.limit.count;
     const eventsMax = enoughEvents === undefined ? SHORT_EVENTS
       : Math.max(enoughEvents, CATCH_UP_EVENTS_MAX);

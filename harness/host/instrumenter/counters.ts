@@ -10,20 +10,29 @@ import {WORK} from './insertion';
 import type {Probe} from './insertion';
 import {aroundValue, atStartOf, beforeExpression, parseCompiled} from './probe-places';
 
-type Loop = AnyNode & {readonly body: AnyNode};
+type Loop = AnyNode & {readonly body: AnyNode; readonly test?: AnyNode | null};
 
 const BEGAN_AT = `${WORK}BeganAt`;
 const TURNS = `${WORK}Turns`;
+const LEFT = `${WORK}Left`;
+const RIGHT = `${WORK}Right`;
 const IS_SPENT = `++${WORK}.count>${WORK}.countMax`;
 const CALL = `${IS_SPENT}&&${WORK}.checkCall()`;
 const PROMISE = `++${WORK}.promises>${WORK}.turnsMax&&${WORK}.checkPromises()`;
-const CHECK_LOOP = `{${BEGAN_AT}=${WORK}.checkLoop(${BEGAN_AT});${TURNS}=0}`;
+const CHECK_LOOP = `{${BEGAN_AT}=${WORK}.checkLoop(${BEGAN_AT},${TURNS});${TURNS}=0}`;
+const IS_TOO_LONG = `++${TURNS}>${WORK}.turnsUnchecked&&` +
+  `${WORK}.isTooLong(${BEGAN_AT},${TURNS},${LEFT},${RIGHT})`;
+const UNCOUNTED = `${WORK}.uncountedAt=${WORK}.count`;
 
 const LOOP = /^(?:For|While|DoWhile)/;
+const COMPARISON = /^(?:[<>]=?|!==?)$/;
 const FUNCTION = /^(?:Arrow)?Function/;
 const QUEUES_MICROTASK = /^(?:then|catch|finally|queueMicrotask)$/;
 const COPIER = /^(?:JSON\.stringify|Map|Set|Object\.(?:keys|values|entries|fromEntries))$/;
 const ALLOCATOR = /^(?:\w+\d+Array|ArrayBuffer|Array|Buffer\.alloc\w*)$/;
+/** These built-in functions take the same time for any amount of data. */
+const QUICK =
+  /^(?:push|pop|get|set|has|add|at|char(?:Code)?At|codePointAt|String|Number|\w*Error)$/;
 
 /**
  * @param isTrial whether new buffers are checked, and copies and errors are free.
@@ -32,10 +41,13 @@ const ALLOCATOR = /^(?:\w+\d+Array|ArrayBuffer|Array|Buffer\.alloc\w*)$/;
 export function countersFor(code: string, {isTrial = false} = {}): readonly Probe[] {
   const probes: Probe[] = [];
   const promising = new Set<AnyNode>();
+  const program = parseCompiled(code, {hasLines: false});
+  const uncounted = findUncountedWork(program);
   // The walk visits inner nodes first, and the last ancestor is the node itself.
-  fullAncestor(parseCompiled(code, {hasLines: false}), (node, _state, ancestors) => {
-    if (LOOP.test(node.type)) probes.push(...loopCounters(node as Loop, ancestors));
-    else if (isFunction(node)) probes.push(callCounter(node, promising.has(node)));
+  fullAncestor(program, (node, _state, ancestors) => {
+    const note = uncounted.has(node) ? [UNCOUNTED] : [];
+    if (LOOP.test(node.type)) probes.push(...loopCounters(node as Loop, ancestors, note));
+    else if (isFunction(node)) probes.push(callCounter(node, promising.has(node), note));
     else if (queuesMicrotask(node)) promising.add(ancestors.findLast(isFunction) ?? node);
     probes.push(...isTrial ? sizeCheck(node, code) : costCounter(node, code));
     if (nameOf(node).startsWith(WORK)) probes.push(renaming(node));
@@ -43,20 +55,77 @@ export function countersFor(code: string, {isTrial = false} = {}): readonly Prob
   return probes.reverse();
 }
 
-function loopCounters(loop: Loop, ancestors: readonly AnyNode[]): readonly Probe[] {
+/** Finds the loops and functions that spread something, or call code of an unknown cost. */
+function findUncountedWork(program: AnyNode): ReadonlySet<AnyNode | undefined> {
+  const ownNames = new Set<string | undefined>();
+  full(program, node => ownNames.add(definedName(node)));
+  const holders = new Set<AnyNode | undefined>();
+  fullAncestor(program, (node, _state, ancestors) => {
+    if (!mayDoUncountedWork(node, ownNames)) return;
+    holders.add(ancestors.findLast(outer => isFunction(outer) || repeats(outer, node)));
+  });
+  return holders;
+}
+
+/** A loop evaluates its first statement, or the collection that it goes over, only once. */
+function repeats(outer: AnyNode, inner: AnyNode): boolean {
+  if (outer.type === 'ForStatement') return inner.start >= (outer.init?.end ?? 0);
+  if ('right' in outer && 'body' in outer) return inner.start >= outer.body.start;
+  return LOOP.test(outer.type);
+}
+
+function definedName(node: AnyNode): string | undefined {
+  if (node.type === 'MethodDefinition') return nameOf(node.key);
+  if (node.type === 'VariableDeclarator') {
+    return node.init && isFunction(node.init) ? nameOf(node.id) : undefined;
+  }
+  const isDeclaration = node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration';
+  return isDeclaration ? node.id?.name : undefined;
+}
+
+/** A function of the same file has counters of its own. */
+function mayDoUncountedWork(node: AnyNode, ownNames: ReadonlySet<string | undefined>): boolean {
+  if (node.type === 'ArrayPattern') return node.elements.at(-1)?.type === 'RestElement';
+  if (node.type !== 'CallExpression' && node.type !== 'NewExpression') {
+    return node.type === 'SpreadElement';
+  }
+  const {callee} = node;
+  const isMethod = callee.type === 'MemberExpression';
+  if (isMethod && nameOf(callee.object) === 'Math') return false;
+  if (node.type === 'NewExpression' && node.arguments.length === 0) return false;
+  const name = nameOf(isMethod ? callee.property : callee);
+  return !QUICK.test(name) && !ownNames.has(name);
+}
+
+function loopCounters(
+  loop: Loop, ancestors: readonly AnyNode[], note: readonly string[],
+): readonly Probe[] {
   // `continue name` needs its label right before the loop.
   const parentAt = ancestors.slice(0, -1).findLastIndex(({type}) => type !== 'LabeledStatement');
   const labelled = ancestors[parentAt + 1]!;
-  const isTooLong = loop.type === 'ForStatement' && hasFixedEnd(loop) ? IS_SPENT
-    : `${IS_SPENT}||++${TURNS}>${WORK}.turnsMax`;
+  const isFixed = loop.type === 'ForStatement' && hasFixedEnd(loop);
+  const isTooLong = isFixed ? IS_SPENT : `${IS_SPENT}||${IS_TOO_LONG}`;
   return [
-    atStartOf(loop.body, `if(${isTooLong})${CHECK_LOOP}`),
-    atStartOf(labelled, `let ${BEGAN_AT}=${WORK}.count,${TURNS}=0;`),
+    ...isFixed ? [] : keepSides(loop.test),
+    atStartOf(loop.body, `if(${isTooLong})${CHECK_LOOP}${[...note, ''].join(';')}`),
+    atStartOf(labelled, `let ${BEGAN_AT}=${WORK}.count,${TURNS}=0,${LEFT},${RIGHT};`),
   ];
 }
 
-function callCounter({body, async}: FunctionNode, isPromising: boolean): Probe {
-  const counter = async || isPromising ? `${CALL},${PROMISE}` : CALL;
+/** Keeps the two values of the first comparison that a loop's condition needs. */
+function keepSides(test: Loop['test']): readonly Probe[] {
+  if (test?.type === 'LogicalExpression' && test.operator === '&&') {
+    const probes = keepSides(test.left);
+    return probes.length > 0 ? probes : keepSides(test.right);
+  }
+  if (test?.type !== 'BinaryExpression' || !COMPARISON.test(test.operator)) return [];
+  return [aroundValue(test.left, `(${LEFT}=`), aroundValue(test.right, `(${RIGHT}=`)];
+}
+
+function callCounter(
+  {body, async}: FunctionNode, isPromising: boolean, note: readonly string[],
+): Probe {
+  const counter = [CALL, ...async || isPromising ? [PROMISE] : [], ...note].join();
   if (body.type === 'BlockStatement') return atStartOf(body, `${counter};`);
   return beforeExpression(body, counter);
 }

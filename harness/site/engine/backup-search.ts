@@ -17,6 +17,9 @@ import {
 import type {BackupTexts} from './messages';
 
 const NESTING_MAX = 3;
+const MINUTE_MS = 60_000;
+/** A program that stores no dates writes 1980. */
+const EARLIEST_DATE_MS = Date.UTC(2000, 0);
 const SOURCE_FILE = /(^|\/)[^./][^/]*\.ts$/;
 const INNER_ZIP = /\.zip$/i;
 const BESIDE_FOLDER = [VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE];
@@ -37,6 +40,16 @@ export async function findBackup(zip: Uint8Array): Promise<BackupTexts | undefin
   if (rival === undefined) return first.texts;
   throw new Refused(`it has different backups in "${first.place}" and "${rival.place}". ` +
     'Open one of them');
+}
+
+/** Returns the time of a zip's newest file. A time without a zone is taken as local time. */
+export async function findZipDateMs(zip: Uint8Array): Promise<number | undefined> {
+  let newestMs = 0;
+  for (const {modifiedAt, isWallTime} of (await listOwnFiles(zip)).values()) {
+    const offsetMs = isWallTime ? modifiedAt.getTimezoneOffset() * MINUTE_MS : 0;
+    newestMs = Math.max(newestMs, modifiedAt.getTime() + offsetMs || 0);
+  }
+  return newestMs < EARLIEST_DATE_MS ? undefined : newestMs;
 }
 
 /** @param outerNames lead to this zip. @param allowance is shared by all inner zips. */

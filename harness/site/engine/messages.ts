@@ -103,6 +103,11 @@ export interface BackupTexts {
   readonly isUnchanged: boolean;
 }
 
+interface Dated {
+  /** The time of the zip's newest file, if its files have dates. */
+  readonly datedMs?: number | undefined;
+}
+
 export interface Done {
   readonly kind: 'done';
   /** Whether all tests have passed, except those that need Node.js or are postponed. */
@@ -128,8 +133,10 @@ export type Answer =
   | {readonly kind: 'lines'; readonly linesByStep: readonly (readonly RanLine[])[]}
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}
-  | {readonly kind: 'unpacked'; readonly files: StudentFiles; readonly remarks: readonly string[]}
-  | {readonly kind: 'backup'; readonly texts: BackupTexts}
+  | Dated & {
+    readonly kind: 'unpacked'; readonly files: StudentFiles; readonly remarks: readonly string[];
+  }
+  | Dated & {readonly kind: 'backup'; readonly texts: BackupTexts}
   | ConsoleAnswer
   | Done
   /** Bad input, or an error of the kit. */
@@ -142,7 +149,7 @@ export function isLastAnswer({kind}: Answer): boolean {
   return kind === 'done' || kind === 'refused' || kind === 'overtaken';
 }
 
-/** Loops are counted, but only the page can stop endless work inside a built-in function. */
+/** The worker stops loops, but only the page can stop endless work inside a built-in function. */
 export const SILENCE_MS_MAX = 30_000;
 
 /** A request may bring these scripts. The worker keeps them for all later requests. */

@@ -1,10 +1,10 @@
 /**
  * Tells the page about a slow test, and about the function in which its time goes.
  *
- * A worker has no profiler, and no second thread that could look into it. But every loop and call
- * of a student's code reads `countMax`, so a getter there can read the clock and take stacks.
- * Promises: no count and no limit changes.
- * Read next: report/slow-notice.ts; host/instrumenter/counters.ts.
+ * A worker has no profiler, and no second thread that could look into it. So the stacks are taken
+ * whenever the clock that stops a slow loop is read.
+ * Promises: no count changes.
+ * Read next: report/slow-notice.ts; loop-clock.ts.
  */
 import {scripts} from '../../host/surroundings';
 import type {Guard} from '../../host/watchdog';
@@ -13,13 +13,16 @@ import {describeSlowTest, findSlowestPlace} from '../../report/slow-notice';
 import type {TimedPlace} from '../../report/slow-notice';
 import {registry} from '../../scenario/registry';
 import type {TestWatch, WatchedTest} from '../../scenario/registry';
+import {LoopClock} from './loop-clock';
 import {output} from './worker-output';
 
 const SAMPLING_AFTER_MS = 4_700;
 const SAMPLING_MS = 300;
 /** The first samples may have fallen into the loading of the code. */
 const SAMPLING_AGAIN_MS = 15_000;
-const COUNTS_PER_LOOK = 256;
+/** These are above the terminal's limits on CPU time, and below the page's limit on silence. */
+const STEP_MS_MAX = 8_000;
+const LONG_STEP_MS_MAX = 26_000;
 const OWN_FRAME = /^ {4}at (?:(?:Object\.)?(.*) \()?\/kit\/(skeleton\/.*:\d+):\d+\)?$/gm;
 
 type OwnFrame = Pick<TimedPlace, 'functionName' | 'place'>;
@@ -32,7 +35,11 @@ interface Gap {
 }
 
 class SampledTests implements TestWatch {
-  countsUntilLook = COUNTS_PER_LOOK;
+  readonly clock = new LoopClock({
+    readClockMs: () => performance.now(),
+    findLimitMs: ({isLongWork}) => (isLongWork ? LONG_STEP_MS_MAX : STEP_MS_MAX),
+    onLook: () => this.look(),
+  });
   inputCount = 0;
   private test: WatchedTest | undefined;
   private samplingAtMs = Infinity;
@@ -53,7 +60,6 @@ class SampledTests implements TestWatch {
   }
 
   look(): void {
-    this.countsUntilLook = COUNTS_PER_LOOK;
     if (this.samplingAtMs === Infinity) return;
     const nowMs = performance.now();
     if (nowMs < this.samplingAtMs) return;
@@ -63,7 +69,7 @@ class SampledTests implements TestWatch {
     else if (nowMs > last.atMs) {
       this.gaps.push({before: last.stack, after: stack, time: nowMs - last.atMs});
     }
-    this.countsUntilLook = 1;
+    this.clock.countsUntilLook = 1;
     this.last = {stack, atMs: performance.now()};
     if (nowMs > this.samplingAtMs + SAMPLING_MS) this.tell();
   }
@@ -104,16 +110,7 @@ function listOwnFrames(stack: string): readonly OwnFrame[] {
 export function sampleSlowTests(guard: Guard): Guard {
   const tests = new SampledTests();
   registry.testWatch = tests;
-  Object.defineProperty(WorkLimit.prototype, 'countMax', {
-    get(this: {storedCountMax: number}): number {
-      tests.countsUntilLook--;
-      if (tests.countsUntilLook <= 0) tests.look();
-      return this.storedCountMax;
-    },
-    set(this: {storedCountMax: number}, countMax: number): void {
-      this.storedCountMax = countMax;
-    },
-  });
+  tests.clock.watch(WorkLimit.prototype);
   return {
     ...guard,
     leave: () => {

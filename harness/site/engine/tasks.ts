@@ -101,13 +101,12 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const {tests, postponed} = await planTests(run, progress, {host: code.host, signal});
   const setup = setUpRun({...run, progress, lastRun}, code.host, watchdog);
   const waiting = new Set(tests);
-  const runTest = async (definition: ScenarioDefinition): Promise<ScenarioResult> => {
-    const result = await code.host
-      .sendPrints(() => resultOf(definition, setup.running), tests.length);
+  const runTest: typeof resultOf = (definition, running) =>
+    code.host.sendPrints(() => resultOf(definition, running), tests.length);
+  const onVerdict = (definition: ScenarioDefinition, result: ScenarioResult): void => {
     signal.throwIfAborted();
     waiting.delete(definition);
     sendVerdict(verdictOf(definition, result), task.isUnreported ? undefined : result, setup);
-    return result;
   };
   let explained: ExplainedProblems | undefined;
   const explain: RunSetup['shown']['explain'] = async (look, tellFirst) => {
@@ -123,7 +122,7 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const shown = {...setup.shown, explain, explainEarly, postponed, otherPrintsHint};
   // The page tests each outdated lab in the background, so such a run has no others to repeat.
   if (task.isUnreported) delete shown.openingLines;
-  const turns = new Turns(setup.running, {run: runTest, signal});
+  const turns = new Turns(setup.running, {run: runTest, onVerdict, signal});
   const hasFailed = await reportTests(tests, turns, shown);
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
@@ -337,16 +336,17 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
 }
 
 async function unpack(zip: Uint8Array): Promise<Done> {
-  const {findBackup} = kitModules.load('backup-search') as typeof import('./backup-search');
-  const backup = await findBackup(zip);
+  const search = kitModules.load('backup-search') as typeof import('./backup-search');
+  const backup = await search.findBackup(zip);
+  const datedMs = await search.findZipDateMs(zip);
   if (backup !== undefined) {
-    output.send({kind: 'backup', texts: backup});
+    output.send({kind: 'backup', texts: backup, datedMs});
     return {kind: 'done', hasPassed: true};
   }
   const {takeZip} = kitModules.load(`${ROOT}/harness/submission/take-zip.ts`) as
     typeof import('../../submission/take-zip');
   const {texts, remarks} = await takeZip(zip);
   const files = Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
-  output.send({kind: 'unpacked', files, remarks});
+  output.send({kind: 'unpacked', files, remarks, datedMs});
   return {kind: 'done', hasPassed: true};
 }

@@ -17,7 +17,7 @@ import {loadDiagnosis} from '../../../harness/scenario/diagnosis';
 import {findAllNamed} from '../../../harness/scenario/labs';
 import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
-import {COPYING_LOG, LOOP_LINE} from './copying-loop';
+import {COPYING_LOG, GROWING_LOG, LOOP_LINE, logWithLine} from './copying-loop';
 import {copyOf, edit} from './run-flotilla';
 
 function prepare(folder: string, lab: string, options: TestOptions) {
@@ -45,9 +45,9 @@ async function runInTurns(folder: string, lab: string, options: TestOptions, row
     },
   };
   const ran: ScenarioDefinition[] = [];
-  const turns = new Turns(running, {run: test => {
+  const turns = new Turns(running, {run: (test, options) => {
     ran.push(test);
-    return resultOf(test, running);
+    return resultOf(test, options);
   }});
   try {
     const report = openReport(shown);
@@ -152,11 +152,11 @@ describe('the early explanation of a step', () => {
 
 describe('an endless loop that copies an array', () => {
   let mine: ReturnType<typeof copyOf>;
-  before(() => {
+  beforeEach(() => {
     mine = copyOf('reference');
     fs.writeFileSync(path.join(mine.path, 'log.ts'), COPYING_LOG);
   });
-  after(() => mine.clean());
+  afterEach(() => mine.clean());
 
   it('is reported at its line, and no long test waits for it', async () => {
     const {text, ran, tests} = await runInTurns(mine.path, '1', {step: '4'});
@@ -166,5 +166,21 @@ describe('an endless loop that copies an array', () => {
     expect(text).to.include('does not end').and.include(`log.ts:${LOOP_LINE}`);
     expect(text).to.include('2 long tests will run once the loop is fixed.');
     expect(text).to.not.match(/this server/);
+  });
+
+  it('has few turns in a direct test, and no graded test gives it more', async () => {
+    fs.writeFileSync(path.join(mine.path, 'log.ts'), GROWING_LOG.text);
+    const {text} = await runInTurns(mine.path, '1', {step: '3'});
+    const flat = text.replace(/\s+/g, ' ');
+    expect(flat).to.include(`log.ts:${GROWING_LOG.lineNumber}): a loop ran more than 3000 times`);
+    expect(flat).to.match(/\d+ tests will run once RaftLog.appendEntries \(.*\) is fixed/);
+    expect(flat).to.match(/[1-9]\d* passed, 1 failed/);
+  });
+
+  it('is not confused with a long loop that ends', async () => {
+    const line = 'let all: number[] = []; while (all.length < 4_096) all = [...all, 0];';
+    fs.writeFileSync(path.join(mine.path, 'log.ts'), logWithLine(line).text);
+    const {text} = await runInTurns(mine.path, '1', {step: '3'});
+    expect(text).to.match(/\d+ passed, 0 failed\n/);
   });
 });

@@ -13,6 +13,7 @@ import {WORK, instrument} from '../../../harness/host/instrumenter/insertion';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {WorkLimit} from '../../../harness/host/work-limit';
+import type {ExceededLimit} from '../../../harness/host/work-limit';
 import {StudentBoxes} from './student-boxes';
 
 const SLOW: readonly (readonly [what: string, code: string])[] = [
@@ -42,6 +43,7 @@ const SYNTAX = [
   '[1].map(n => JSON.stringify(n)).concat(JSON.stringify([2])?.length).join()',
   'const f = o => ({...o, b: 1}); let {a, ...r} = {...f({a: 2})}; ({a, ...r} = f(r)); r.b',
   'function* g() { for (let n = 0; ; n++) yield n } const [p, q] = g(); p + q',
+  'let n = 0, s = ""; while ((s += n, n++) < 3 && s !== "x") for (let k = 2; k != 0;) k--; s',
   `const ${WORK} = 3; let n = 0; while (n < ${WORK}) n++; n`,
 ];
 
@@ -119,6 +121,63 @@ describe('counted limits', () => {
       expect(countFor(1_000) / countFor(100)).to.be.closeTo(10, 0.1);
     });
   }
+});
+
+/** No data is given to these loops, and each ends after thousands of turns. */
+const LONG_AND_CORRECT = [
+  'const slots = []; while (slots.length < 65_536) slots.push(null);',
+  'const o = {size: 8_192}; for (let n = 0; n < o.size; n++) new Array(8).fill(n);',
+  'let all = []; while (all.length !== 4_096) all = [...all, 0];',
+  'const queue = Array(9_000).fill(1); while (queue && queue.length > 0) queue.shift();',
+  'let n = 0, rare = 0; while (n < 500) if ([++rare].includes(20 * n + 20)) n++;',
+  'const make = () => new Map(); const all = []; for (const _ of Array(9_000)) all.push(make());',
+  'let sum = 0; for (const c of "x".repeat(50_000)) sum = Math.imul(sum, c.codePointAt(0));',
+  'let n = 0; while (true) if (++n === 90_000) break;',
+];
+
+const COSTLY_AND_ENDLESS = [
+  'let i = 0, all = []; while (i < 2) all = [...all, i];',
+  'let all = []; for (let i = 0; i < 2; i--) all = all.concat(i);',
+  'const all = []; for (;;) all.unshift(0);',
+  'let all = [0]; for (let i = 0; i < all.length; i++) all = all.toSpliced(0, 0, i);',
+  'let all = []; const add = x => { all = [...all, x]; }; do add(1); while (all.length > 0);',
+  'let all = [0]; while (all.length) { const [, ...rest] = all; rest.push(1, 2); all = rest; }',
+  'let bytes = new Uint8Array(0); while (true) bytes = new Uint8Array(bytes.length + 1);',
+  'const all = [0]; for (const x of all) if (!all.includes(x + 1)) all.push(x + 1);',
+  'const all = []; while (true) { all.push(0); for (const x of all) if (x) break; }',
+  'let all = [0]; while (all.length > 0) all = Object.keys({...all}).concat(0);',
+  'let i = 0, all = []; while (i < 3_100) { all = [...all, i]; if (i < 3_050) i++; }',
+];
+
+describe('few turns', () => {
+  function runWithFewTurns(code: string): ExceededLimit | undefined {
+    let exceeded: ExceededLimit | undefined;
+    const limit = new WorkLimit(found => { exceeded = found; }, {fewTurns: 'direct test'});
+    limit.beginStep();
+    try {
+      vm.runInNewContext(instrument(code, countersFor(code)), {[WORK]: limit});
+    } catch (error) {
+      if (exceeded === undefined) throw error;
+    }
+    return exceeded;
+  }
+
+  for (const code of LONG_AND_CORRECT) {
+    it(`do not stop: ${code}`, () => expect(runWithFewTurns(code)).to.equal(undefined));
+  }
+
+  for (const code of COSTLY_AND_ENDLESS) {
+    it(`stop: ${code}`, () => expect(runWithFewTurns(code)).to.include({isEarly: true}));
+  }
+
+  it('are given to no ordinary box', async () => {
+    const host = new InProcessHost();
+    const text = program('for (const n of Array(20_000).keys()) sum += [n].concat(n).length;');
+    const boxes = new StudentBoxes({host, id: 'all-turns', text});
+    await boxes.call('S1', 'work').finally(() => host.close());
+
+    expect(boxes.printedBy('S1')).to.deep.equal(['done']);
+  });
 });
 
 describe('the counters', () => {

@@ -1,0 +1,89 @@
+/**
+ * Runs a test with few turns for each costly loop, so that nobody waits for an endless one.
+ *
+ * Promises: a first try gives the result that the full limits give, or none.
+ * Read next: runner/turns.ts, which decides when to try; host/work-limit.ts.
+ */
+import type {BatchEffects, BoxInput, Host} from '../host/box';
+import type {ScenarioDefinition} from './definition';
+import {labNumbered} from './labs';
+import {endedInCostlyLoop, isEarlyStop} from './loops';
+import {registry} from './registry';
+import {resultOf} from './results';
+import type {ResultOptions} from './results';
+
+type Code = Pick<ResultOptions, 'subject' | 'host'>;
+
+/** Returns undefined if any box has stopped a loop early, even one that the test then forgave. */
+export async function tryWithFewTurns<Running extends Code, Result>(
+  running: Running, run: (running: Running) => Promise<Result>,
+): Promise<Result | undefined> {
+  // A program in another language has no counters.
+  if (running.subject.program !== undefined) return run(running);
+  const host = new FewTurnsHost(running.host);
+  const result = await run({...running, host});
+  return host.hasStopped ? undefined : result;
+}
+
+/** Guards runs that come before a lab's direct tests, and so know of no loop yet. */
+export class LoopGuard {
+  private readonly hasLoopByLab = new Map<number, boolean>();
+
+  /**
+   * Repeats a first try that was stopped, with the full limits. Returns undefined instead if a
+   * short direct test of the same lab ends in a costly loop.
+   */
+  async run<Running extends Code, Result>(
+    {lab, options}: ScenarioDefinition, running: Running,
+    run: (running: Running) => Promise<Result>,
+  ): Promise<Result | undefined> {
+    const isShortDirect = options.isUngraded === true && options.isLong !== true;
+    if (isShortDirect || this.hasLoopByLab.get(lab) === false) return run(running);
+    const tried = await tryWithFewTurns(running, async limited => ({result: await run(limited)}));
+    if (tried !== undefined) return tried.result;
+    const hasLoop = this.hasLoopByLab.get(lab) ?? await hasCostlyLoop(lab, running);
+    this.hasLoopByLab.set(lab, hasLoop);
+    return hasLoop ? undefined : run(running);
+  }
+}
+
+async function hasCostlyLoop(lab: number, {subject, host}: Code): Promise<boolean> {
+  for (const test of registry.homeScenariosOf({lab: labNumbered(lab)!})) {
+    if (test.options.isUngraded !== true || test.options.isLong === true) continue;
+    const {shown} = await resultOf(test, {subject, host, explain: false});
+    if (endedInCostlyLoop(shown)) return true;
+  }
+  return false;
+}
+
+class FewTurnsHost implements Host {
+  readonly name: Host['name'];
+  hasStopped = false;
+
+  constructor(private readonly inner: Host) {
+    this.name = inner.name;
+  }
+
+  newBox(): number {
+    return this.inner.newBox();
+  }
+
+  step(batch: readonly BoxInput[]): BatchEffects | Promise<BatchEffects> {
+    const effects = this.inner.step(batch.map(item => (
+      item.spec === undefined ? item : {...item, spec: {...item.spec, fewTurns: 'first try'}})));
+    return effects instanceof Promise ? effects.then(this.watch) : this.watch(effects);
+  }
+
+  drop(box: number): void {
+    this.inner.drop(box);
+  }
+
+  close(): Promise<void> {
+    return this.inner.close();
+  }
+
+  private readonly watch = (effects: BatchEffects): BatchEffects => {
+    this.hasStopped ||= effects.some(ofInput => ofInput.some(isEarlyStop));
+    return effects;
+  };
+}
