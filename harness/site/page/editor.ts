@@ -18,6 +18,7 @@ import {EditorView, highlightActiveLine, keymap, lineNumbers} from '@codemirror/
 import {classHighlighter} from '@lezer/highlight';
 import {isForInputMethod} from '../../picture/input-method';
 import {button, byId, showNotice} from '../../player/page/elements';
+import type {Texts} from '../site-data';
 import {showPane} from './panes';
 import {loadPiece} from './pieces';
 import {LineMarks} from './problems/line-marks';
@@ -56,8 +57,11 @@ export class Editor {
   private readonly statesByPath = new Map<string, EditorState>();
   private tabs: readonly string[] = [];
   private path = '';
+  /** The saved texts, as they were at the last `refresh`. */
+  private knownTexts: Texts;
 
   constructor(private readonly work: SavedWork, private readonly types: TypeService) {
+    this.knownTexts = work.texts;
     // CodeMirror leaves an input method its keys in the code, but not in the fields of its search.
     this.view.dom.addEventListener('keydown', event => {
       const isInField = event.target instanceof HTMLInputElement;
@@ -144,12 +148,16 @@ export class Editor {
     byId('tabs').replaceChildren(...this.tabs.map(tab => this.createTab(tab)));
   }
 
-  /** A closed file needs each replacement too, or one Ctrl+Z would take several back. */
+  /** A closed file needs each replacement too, so that one Ctrl+Z takes exactly one back. */
   private refreshClosedFiles(): void {
-    for (const [path, state] of this.statesByPath) {
-      const name = nameInSkeleton(path);
-      const text = name === undefined || path === this.path ? undefined : this.work.texts[name];
-      if (text !== undefined) this.statesByPath.set(path, replaceText(state, text)?.state ?? state);
+    const {knownTexts} = this;
+    this.knownTexts = this.work.texts;
+    for (const [name, text] of Object.entries(this.knownTexts)) {
+      const path = SKELETON + name;
+      const before = knownTexts[name];
+      if (text === before || path === this.path) continue;
+      const state = this.statesByPath.get(path) ?? this.createState(path, before ?? text);
+      this.statesByPath.set(path, replaceText(state, text)?.state ?? state);
     }
   }
 

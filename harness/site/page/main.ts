@@ -185,6 +185,7 @@ class LabsPage implements Actions {
     const isOnWay = course.way === 'short' && !isShortWayFinished(course.standings);
     byId('progress').textContent =
       isOnWay ? describeStepsLeft(course) : describePoints(course.standings);
+    this.tests.drawPoints(course.standings);
     drawWaySwitch(course.choice);
     drawWayNote(course);
     drawStepBar(course, this.progress.standing(this.unit));

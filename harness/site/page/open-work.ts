@@ -2,6 +2,7 @@
  * Opens a backup or a hand-in, as a zip or as the folder that Safari has unpacked it to.
  *
  * Promises: nothing changes while she is asked. Of two different texts, one becomes a version.
+ * If she keeps the browser's work, its files and its way stay as they are.
  * Read next: versions/zip-plan.ts; ../engine/backup-search.ts and ../../submission/take-zip.ts,
  * which the worker calls.
  */
@@ -21,6 +22,7 @@ import type {Backup, Progress} from './versions/backup-zip';
 import {drawDifference} from './versions/difference-view';
 import {zipFolder} from './versions/folder-zip';
 import {addProgress} from './versions/stored-progress';
+import {formatTime} from './versions/versions-dialog';
 import {planZip} from './versions/zip-plan';
 import type {ZipPlan} from './versions/zip-plan';
 import {NAMES_BY_WAY} from './way-choice';
@@ -36,8 +38,20 @@ interface Source {
 interface Opened {
   readonly kind: Source['kind'];
   readonly contents: Backup | Extract<Unpacked, {kind: 'unpacked'}>;
+  /** The time of its newest file. */
+  readonly datedMs: number | undefined;
   readonly work: SavedWork;
 }
+
+interface Choice {
+  /** She wants the zip's text in these files, in which the browser has other work. */
+  readonly agreed?: readonly string[];
+  /** The default is to take the files in which the browser has no work. */
+  readonly keepsFiles?: boolean;
+  readonly keepsWay?: boolean;
+}
+
+const KEEP_ALL: Choice = {keepsFiles: true, keepsWay: true};
 
 export function drawOpenButtons(work: SavedWork): HTMLElement {
   const zipInput = makeTag('input', {type: 'file', accept: '.zip', hidden: true});
@@ -63,18 +77,18 @@ async function readFile(zip: File): Promise<Uint8Array> {
 }
 
 async function openWork(source: Source, work: SavedWork): Promise<void> {
-  let contents: Opened['contents'];
+  let opened: Opened;
   try {
     const answer = await unpackZip(await source.readZip());
-    contents = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
+    const contents = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
+    opened = {kind: source.kind, contents, datedMs: answer.datedMs, work};
   } catch (error) {
     showDialog('Nothing was changed', paragraph(`${source.name}: ${(error as Error).message}.`));
     return;
   }
-  const opened = {kind: source.kind, contents, work};
-  const {conflicting} = makePlan(opened);
-  if (conflicting.length > 0) askWhichWork(opened, conflicting);
-  else await takeWork(opened, []);
+  const plan = makePlan(opened);
+  if (plan.conflicting.length > 0) askWhichWork(opened, plan);
+  else await takeWork(opened, {});
 }
 
 function makePlan({contents, work}: Opened): ZipPlan {
@@ -82,29 +96,46 @@ function makePlan({contents, work}: Opened): ZipPlan {
   return planZip(contents, work);
 }
 
-function askWhichWork(opened: Opened, names: readonly string[]): void {
+function askWhichWork(opened: Opened, {conflicting, arriving}: ZipPlan): void {
   const {kind, contents: {files}, work: {texts}} = opened;
+  const addOthers = button('Add only the other files', () => takeWork(opened, {keepsWay: true}));
   showDialog(`This ${kind} has different work`,
-    paragraph(`This browser and the ${kind} both have work in `, listNames(names),
+    paragraph(`This browser and the ${kind} both have work in `, listNames(conflicting),
       '. Nothing has changed yet. The text that you do not choose is kept under Saved.'),
+    ...arriving.length === 0 ? []
+      : [paragraph(`Only the ${kind} has work in `, listNames(arriving), '.')],
+    ...compareDates(opened, conflicting),
     makeTag('div', {className: 'row'},
-      button('Keep this browser\'s', () => takeWork(opened, []), 'primary'),
-      button(`Take the ${kind}'s`, () => takeWork(opened, names))),
+      button('Keep this browser\'s', () => takeWork(opened, KEEP_ALL), 'primary'),
+      button(`Take the ${kind}'s`, () => takeWork(opened, {agreed: conflicting})),
+      ...arriving.length === 0 ? [] : [addOthers]),
     makeTag('p', {className: 'work-note'}, `Taking the ${kind}'s work makes these changes:`),
-    ...names.map(name => drawDifference(name, texts[name]!, files[name]!)));
+    ...[...conflicting, ...arriving]
+      .map(name => drawDifference(name, texts[name] ?? '', files[name]!)));
 }
 
-/** @param agreed she wants the zip's text in these files. */
-async function takeWork(opened: Opened, agreed: readonly string[]): Promise<void> {
+/** A later zip may still have older work, so it is never called the newer one. */
+function compareDates({kind, datedMs, work}: Opened, names: readonly string[]): readonly Child[] {
+  const editedMs = Math.max(...names.map(name => work.modifiedMs(name)));
+  const edited = `This browser's work there was last changed on ${formatTime(editedMs)}.`;
+  if (datedMs === undefined) return [paragraph(edited)];
+  const older = datedMs < editedMs ? ', so it is the older one' : '';
+  return [paragraph(`${edited} The ${kind} is from ${formatTime(datedMs)}${older}.`)];
+}
+
+async function takeWork(opened: Opened, choice: Choice): Promise<void> {
   const {kind, contents, work} = opened;
+  const {agreed = [], keepsFiles = false, keepsWay = false} = choice;
   const {files, remarks = []} = contents;
   // Another tab may have edited more files while she was asked.
   const {arriving, conflicting, spared} = makePlan(opened);
-  const taken = [...arriving, ...conflicting.filter(name => agreed.includes(name))].sort();
-  const left = [...spared, ...conflicting].filter(name => !taken.includes(name)).sort();
+  const replaced = conflicting.filter(name => agreed.includes(name));
+  const taken = keepsFiles ? [] : [...arriving, ...replaced].sort();
+  const left =
+    [...spared, ...conflicting, ...arriving].filter(name => !taken.includes(name)).sort();
   const hasWork = work.way.hasSavedWork;
   const backup = 'versions' in contents ? contents : undefined;
-  const aboutWay = backup === undefined ? [] : takeWay(backup, work);
+  const aboutWay = backup === undefined || keepsWay ? [] : takeWay(backup, work);
   work.versions.addMissing(backup?.versions ?? []);
   work.predictions.addMissing(backup?.predictions ?? {});
   for (const name of left) work.versions.rescue(`From a ${kind}`, {[name]: files[name]!});
@@ -118,7 +149,7 @@ async function takeWork(opened: Opened, agreed: readonly string[]): Promise<void
   const sentences = [aboutVersions, ...aboutWay, ...remarks, ...aboutPlace];
   const aboutReplaced = agreed.length === 0 ? '' : ' Your earlier text is under Saved.';
   const aboutLeft = left.length === 0 ? []
-    : [paragraph('Your work in ', listNames(left), ` stays. The ${kind}'s text is under Saved.`)];
+    : [paragraph('Not taken: ', listNames(left), `. The ${kind}'s text is under Saved.`)];
   showDialog(`The ${kind} is open`,
     paragraph('Changed: ', taken.length === 0 ? 'nothing' : listNames(taken), '.', aboutReplaced),
     ...aboutLeft, ...sentences.map(sentence => paragraph(sentence)));

@@ -11,6 +11,8 @@ import {tryStorage} from './site-storage';
 
 const BUSY = 'flotilla-busy';
 const TICK_MS = 1000;
+/** A worker that hangs in a built-in function cannot say that it is slow. */
+const SLOW_SILENCE_MS = 5000;
 const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
   'return, such as a regular expression on a long text.';
 
@@ -19,6 +21,9 @@ type Work = Pick<WorkerRequest, 'files' | 'records' | 'way' | 'isOfConsole'>;
 interface OpenTask {
   readonly request: WorkerRequest;
   readonly listen: (answer: Answer) => void;
+  /** True while the worker is in a test that it has called slow. */
+  isSlow?: boolean;
+  isOutdated?: boolean;
 }
 
 /** The answer is undefined at the start of a task. */
@@ -54,6 +59,12 @@ export class TestRunner {
     this.send(request);
   }
 
+  /** Marks the open runs of tests as outdated. Each is ended as soon as it is slow. */
+  outdateTests(): void {
+    for (const task of this.tasksById.values()) task.isOutdated = task.request.kind === 'test';
+    this.endOutdatedSlowRun();
+  }
+
   /** Ends the worker, and refuses each open task with this reason. */
   stop(reason = ''): void {
     this.endWorker();
@@ -74,21 +85,35 @@ export class TestRunner {
     const task = this.tasksById.get(answer.id);
     if (task === undefined) return;
     if (answer.kind !== 'slow') this.silentMs = 0;
+    if (answer.kind === 'slow' || answer.kind === 'verdict') task.isSlow = answer.kind === 'slow';
     if (isLastAnswer(answer)) this.tasksById.delete(answer.id);
     if (this.tasksById.size === 0 && !task.request.isOfConsole) markBusy(false);
     for (const observer of this.observers) observer(task.request, answer);
     task.listen(answer);
   }
 
-  /** Only the oldest task is to blame. A later one may already have the fix. */
   private tick(): void {
-    const [oldest, ...later] = this.tasksById.values();
-    if (oldest === undefined || this.worker === undefined || this.worker.isLoading) return;
+    if (!this.isBusy || this.worker === undefined || this.worker.isLoading) return;
     this.silentMs += TICK_MS;
-    if (this.silentMs < SILENCE_MS_MAX) return;
+    if (this.silentMs >= SILENCE_MS_MAX) this.endOldestTask({kind: 'refused', reason: TOO_LONG});
+    else this.endOutdatedSlowRun();
+  }
+
+  private endOutdatedSlowRun(): void {
+    const [oldest] = this.tasksById.values();
+    const isSlow = oldest?.isSlow === true || this.silentMs >= SLOW_SILENCE_MS;
+    if (isSlow && oldest?.isOutdated === true) this.endOldestTask({kind: 'overtaken'});
+  }
+
+  /** Only the oldest task is to blame. A later one may already have the fix. */
+  private endOldestTask(answer: Answer): void {
+    const [oldest, ...later] = this.tasksById.values();
     this.endWorker();
-    this.receive({id: oldest.request.id, kind: 'refused', reason: TOO_LONG});
-    for (const task of later) this.send(task.request);
+    this.receive({...answer, id: oldest!.request.id});
+    for (const {request, isOutdated} of later) {
+      if (isOutdated === true) this.receive({id: request.id, kind: 'overtaken'});
+      else this.send(request);
+    }
   }
 
   private endWorker(): void {

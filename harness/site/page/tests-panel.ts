@@ -17,8 +17,9 @@ import type {Card, CardActions} from './problems/card';
 import {ResultCards} from './problems/result-cards';
 import type {RunView} from './problems/run-view';
 import {
-  describePostponed, noteCard, passedCard, typeErrorCard, unwrittenCard,
+  describePostponed, noteCard, passedCard, redrawPoints, typeErrorCard, unwrittenCard,
 } from './problems/status-cards';
+import type {Earned} from './problems/status-cards';
 import type {ProgressPanel} from './progress-panel';
 import {showVerdict, sumUpVerdicts, TerminalView} from './report-view';
 import {RUN_MY_CODE, isBeforeLaterLabs, isLastStepOfShortWay, linkOn} from './steps/route';
@@ -93,6 +94,11 @@ export class TestsPanel {
     if (this.isRefused) this.runSoon(0);
   }
 
+  /** The tests in the background may add points while a passing card is in sight. */
+  drawPoints(all: Earned['all']): void {
+    redrawPoints({standing: this.page.progress.standing(this.page.unit), all});
+  }
+
   private async run(): Promise<void> {
     const {timer, page} = this;
     const checked = page.types.findErrors(page.unit).catch(() => []);
@@ -151,6 +157,7 @@ export class TestsPanel {
   private outdate(): void {
     this.current = undefined;
     this.isRefused = false;
+    this.page.runner.outdateTests();
     byId('report').className = 'outdated';
     this.showSlowNotice([]);
     this.cards.outdate();
@@ -218,8 +225,10 @@ export class TestsPanel {
     else showVerdict(sum, hasFailed ? 'failed' : 'open');
     if (run.problems.length > 0) return this.cards.showProblems(run);
     if (!hasPassed) return this.cards.show(this.unfinishedCard(run));
-    const standing = this.page.progress.standing(this.page.unit);
-    this.cards.show(passedCard(verdicts, standing, this.drawWaysOn()), run.picture);
+    const {progress, unit} = this.page;
+    const all = progress.units.map(one => progress.standing(one));
+    const earned = {standing: progress.standing(unit), all};
+    this.cards.show(passedCard(verdicts, earned, this.drawWaysOn()), run.picture);
   }
 
   private unfinishedCard({verdicts, typeErrors}: Run): Card {

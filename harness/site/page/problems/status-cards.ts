@@ -4,6 +4,7 @@
  * Read next: ../tests-panel.ts, which chooses among them.
  */
 import {makeTag, paragraph} from '../../../player/page/elements';
+import {sumPoints} from '../../../progress/standing';
 import type {Standing} from '../../../progress/standing';
 import type {TypeErrorLine} from '../../../report/report-ending';
 import type {NotWrittenYet} from '../../../scenario/outcome';
@@ -14,19 +15,29 @@ import {labelledText, labLink, placeButton, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
+const POINTS_ID = 'card-points';
+
+export interface Earned {
+  readonly standing: Standing;
+  /** The header shows the sum of these. */
+  readonly all: readonly Standing[];
+}
+
 export function noteCard(heading: string, text: string, ...buttons: readonly HTMLElement[]): Card {
   const body = [paragraph(...prose(text))];
   return {label: 'Result', tone: 'open', heading: [heading], body, buttons};
 }
 
 export function passedCard(
-  tests: readonly TestVerdict[], standing: Standing, buttons: readonly HTMLElement[],
+  tests: readonly TestVerdict[], earned: Earned, buttons: readonly HTMLElement[],
 ): Card {
   const passed = tests.filter(test => test.verdict === 'passed').length;
   const postponed = tests.filter(test => test.isPostponed);
   const body: HTMLElement[] = [];
-  if (standing.pointsMax > 0) {
-    body.push(paragraph(`You have ${describePoints([standing])} in lab ${standing.unit.id}.`));
+  if (earned.standing.pointsMax > 0) {
+    const points = makeTag('span', {id: POINTS_ID}, describeEarned(earned));
+    const isUngraded = tests.every(test => test.points === 0);
+    body.push(paragraph(isUngraded ? 'Tests of this kind earn no points. ' : '', points));
   }
   if (postponed.length > 0) body.push(paragraph(describePostponed(postponed)));
   if (passed + postponed.length < tests.length) {
@@ -40,6 +51,18 @@ export function passedCard(
     tone: 'passed',
     heading: [postponed.length > 0 ? describeSomePassed(passed) : describePassed(passed)],
   };
+}
+
+export function redrawPoints(earned: Earned): void {
+  const points = document.getElementById(POINTS_ID);
+  const text = describeEarned(earned);
+  if (points !== null && points.textContent !== text) points.textContent = text;
+}
+
+function describeEarned({standing, all}: Earned): string {
+  const total = sumPoints(all);
+  const inLab = `You have ${describePoints([standing])} in lab ${standing.unit.id}.`;
+  return total === standing.points ? inLab : `${inLab} In all labs, you have ${total}.`;
 }
 
 export function describePostponed(tests: readonly TestVerdict[]): string {

@@ -94,6 +94,6 @@ function drawChanges(page: Workplace, {key, texts}: StoredVersion): readonly HTM
   return [controls, ...differences];
 }
 
-function formatTime(ms: number): string {
+export function formatTime(ms: number): string {
   return new Date(ms).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
 }

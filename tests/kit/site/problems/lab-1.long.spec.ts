@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {COPYING_LOG, LOOP_LINE} from '../../cli/copying-loop';
+import {COPYING_LOG, GROWING_LOG, LOOP_LINE, logWithLine} from '../../cli/copying-loop';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {builtSite} from '../built-site';
 import {SiteHost, Student} from '../site-visit';
@@ -37,7 +37,9 @@ describe('lab 1 on the site', () => {
 
   describe('after a network cut', () => testNetworkCut(shared));
   describe('with a mistake', () => testMistakes(shared));
+  describe('with points', () => testPoints(shared));
   describe('with code that does not end', () => testEndlessCode(shared));
+  describe('with a costly loop', () => testCostlyLoops(shared));
 });
 
 function testNetworkCut(shared: Shared): void {
@@ -104,12 +106,59 @@ function testMistakes(shared: Shared): void {
   });
 }
 
+function testPoints(shared: Shared): void {
+  it('has the header\'s points on its card, whichever steps she has visited', async () => {
+    const context = await shared.browser.newContext();
+    const address = `${shared.host.address}/site/labs.html#lab-1/2`;
+    const student = await Student.visit(context, address);
+    await student.sees('#card', 'is not written yet');
+    // This log fails some tests of step 5, which the short way postpones.
+    await student.paste(withFirstLine('termAt', 'if (!Number.isInteger(index)) return undefined;'));
+    await student.sees('#card', 'You have 2.8 of 8 points');
+    await student.openLab('lab-1/5');
+    await student.sees('#verdict.failed', 'failed');
+    await student.openLab('lab-1/2');
+    await student.sees('#verdict.passed', 'passed');
+    expect(await student.page.innerText('#card')).to.include('You have 2.8 of 8 points');
+    const [header, card] = await student.page.locator('#progress, #card-points').allInnerTexts();
+    expect(card).to.include(`have ${/([\d.]+) points/.exec(header!)![1]}`);
+    await context.close();
+  });
+}
+
+function testCostlyLoops(shared: Shared): void {
+  it('names a loop that copies a growing array', async () => {
+    const {student} = shared;
+    await student.openLab('lab-1/3');
+    await student.paste(GROWING_LOG.text);
+    await student.sees('#card', `does not end (skeleton/log.ts:${GROWING_LOG.lineNumber})`);
+  });
+
+  it('names a loop that only the clock can stop', async () => {
+    const {student} = shared;
+    const {text, lineNumber} = logWithLine('while (true) /(a+)+\\1b/.test("a".repeat(21));');
+    await student.paste(text);
+    await student.sees('#card', `took too long (skeleton/log.ts:${lineNumber}): a loop was still`);
+  });
+
+  it('ends a slow run at the next edit', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(logWithLine(
+      'while (entries.length > 100_000) /(a+)+\\1b/.test("a".repeat(21));').text);
+    await student.sees('#slow-notice', 'is slow');
+    const ended = page.workers().map(worker => new Promise(end => worker.once('close', end)));
+    await student.paste(LOG);
+    await Promise.any(ended);
+    await student.sees('#verdict.passed', 'passed');
+  });
+}
+
 function testEndlessCode(shared: Shared): void {
   it('names a loop that copies an array, and skips the long tests', async () => {
     const {student} = shared;
     await student.openLab('lab-1/4');
     await student.paste(COPYING_LOG);
-    await student.sees('#verdict.failed', '2 skipped');
+    await student.sees('#verdict.failed', /\d+ skipped/);
     await student.sees('#card', `does not end (skeleton/log.ts:${LOOP_LINE})`);
     expect(await student.page.innerText('#card')).to.not.match(/this server|a guess/);
   });

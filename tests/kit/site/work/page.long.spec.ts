@@ -41,6 +41,7 @@ describe('work on the site', () => {
   describe('survives', () => testSurvival(visitAfresh));
   describe('is kept', () => testKeeping(visitAfresh));
   describe('meets a zip', () => testMeeting(visitAfresh));
+  describe('from an old backup', () => testOldBackup(visitAfresh));
   describe('is in a backup', () => testBackup(visitAfresh));
 
   it('opens from each backup that an earlier release has written', async () => {
@@ -129,8 +130,8 @@ function testMeeting(visit: Visit): void {
     await student.paste('// here');
     expect(await student.openZip(zip, 'Close'))
       .to.match(/both have work in log\.ts\..*- \/\/ here.*\+ \/\/ at home/s);
-    expect(await student.openZip(zip, 'Keep this browser\'s'))
-      .to.match(/Changed: terms\.ts\..*Your work in log\.ts stays/s);
+    expect(await student.openZip(zip, 'Add only the other files'))
+      .to.match(/Only the zip has work in terms\.ts.*Changed: terms\.ts\..*Not taken: log\.ts/s);
     expect(await student.code()).to.equal('// here');
     await student.press('Saved · 1 version');
     await student.sees('.version', /From a zip.*\+ \/\/ at home/s);
@@ -139,6 +140,31 @@ function testMeeting(visit: Visit): void {
     expect(await student.code()).to.equal('// at home');
     await student.page.press('.cm-content', 'ControlOrMeta+z');
     expect(await student.code()).to.equal('// here');
+  });
+}
+
+function testOldBackup(visit: Visit): void {
+  it('changes nothing if she keeps the browser\'s work, and is called older', async () => {
+    const files = {'log.ts': '// at home', 'notes.ts': '// removed since'};
+    const entries = unzipSync(zipBackup({files, versions: [], way: 'short'}));
+    const zip = Buffer.from(zipSync(entries, {mtime: new Date(2020, 2, 3, 12)}));
+    const student = await visit('zips/labs.html#lab-1/2');
+    await student.press('Full order');
+    await student.paste('// here');
+    expect(await student.openZip(zip, 'Keep this browser\'s'))
+      .to.match(/The zip is from Mar 3, 2020, 12:00.*the older one.*Changed: nothing\./s)
+      .and.include('Not taken: log.ts, notes.ts.');
+    await student.sees('#ways [aria-pressed=true]', 'Full order');
+  });
+
+  it('is undone in a file that she has not opened before', async () => {
+    const student = await visit('zips/labs.html#lab-1/2');
+    await student.openZip(Buffer.from(zipBackup({files: {'terms.ts': '// mine'}, versions: []})));
+    await student.press('Files');
+    await student.press('terms.ts', 'dialog');
+    await student.sees('.cm-content', '// mine');
+    await student.page.press('.cm-content', 'ControlOrMeta+z');
+    expect(await student.wholeCode()).to.include('becomeFollower');
   });
 }
 
