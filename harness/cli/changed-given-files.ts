@@ -120,7 +120,7 @@ export function listChangedFields(released: PackageFields, own: PackageFields): 
   ];
 }
 
-/** npm writes '^6.0.3' when a tool's guide installs a package that is there already. */
+/** npm writes '^6.0.3' if a student installs the same version again. */
 function withoutRange(version: string | undefined): string | undefined {
   return version?.replace(/^[\^~]/, '');
 }
@@ -137,10 +137,7 @@ function isAsReleased(copy: string, file: string, ids: Ids): boolean {
   } catch {
     return false;
   }
-  if (gitId(text) === ids.get(file)) return true;
-  // Students may turn the trial edits on again.
-  const withLessGuidance = text.replace('"guidance": "full"', '"guidance": "less"');
-  return file === 'package.json' && gitId(withLessGuidance) === ids.get(file);
+  return gitId(text) === ids.get(file);
 }
 
 function findRestoringCommand(

@@ -24,6 +24,8 @@ interface ReleaseRecord {
   readonly ids: Readonly<Record<KitPath, string>>;
   /** Texts that git may not have after a rebase, deflated and in base64. */
   readonly originals: Readonly<Record<KitPath, string>>;
+  /** A student's test run compares package.json with this text, field by field. */
+  readonly packageText?: string | undefined;
 }
 
 export interface OwnedFiles {
@@ -56,6 +58,7 @@ export function releaseRecord(
   files: CopyFiles, edited: ReadonlySet<KitPath>, ownPages: readonly KitPath[] = [],
 ): Buffer {
   const saved = [...files].filter(([file]) => edited.has(file) || file.endsWith('.md'));
+  const packageFile = files.get('package.json');
   const record: ReleaseRecord = {
     ...ownPages.length === 0 ? {schema: 1} : {schema: 2, ownPages},
     ids: Object.fromEntries([...files].map(([file, text]) => [file, textId(text)!])),
@@ -63,6 +66,7 @@ export function releaseRecord(
       const unix = Buffer.from(withUnixLines(text), 'latin1');
       return [file, Buffer.from(deflateSync(unix)).toString('base64')];
     })),
+    packageText: packageFile?.toString().replaceAll('\r\n', '\n'),
   };
   return Buffer.from(`${JSON.stringify(record, null, 1)}\n`);
 }

@@ -17,7 +17,7 @@ const FREE = [
   'skeleton/log.ts', 'README.md', 'labs/1-log/README.md', '.vscode/settings.json', '.gitignore',
   'package-lock.json',
 ];
-const TEXT = '{\n  "guidance": "less"\n}\n';
+const TEXT = '{\n  "name": "flotilla",\n  "flotilla": {"handout": {"guidance": "less"}}\n}\n';
 
 describe('the check of a copy\'s given files', () => {
   let copy = '';
@@ -55,6 +55,8 @@ describe('the check of a copy\'s given files', () => {
     'a file of the Finder': () => write('harness/.DS_Store', '\0'),
     'work, notes and settings': () => FREE.forEach(file => write(file, 'Mine.')),
     'trial edits that are turned on': () => write('package.json', TEXT.replace('less', 'full')),
+    'a formatter in package.json': () => write('package.json',
+      `\uFEFF${JSON.stringify({devDependencies: {prettier: '^3.0.0'}, ...JSON.parse(TEXT)})}`),
     'a newer release': () => release('Newer.\n'),
     'an edit by the instructor': () => {
       release(TEXT, ['tsconfig.json']);
@@ -69,6 +71,11 @@ describe('the check of a copy\'s given files', () => {
       expect(describeChangedGivenFiles(copy)).to.deep.equal([]);
     });
   }
+
+  it('names the field of package.json that has changed', () => {
+    write('package.json', TEXT.replace('{', '{"type": "module",'));
+    expect(namedFiles()).to.deep.equal(['  package.json (type)']);
+  });
 
   it('sends a student without git to the course\'s zip', () => {
     write('tsconfig.json', '{}');

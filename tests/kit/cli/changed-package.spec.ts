@@ -17,7 +17,7 @@ describe('a student\'s package.json', () => {
     ['a tool that was installed without -D', {dependencies: {...dependencies, eslint: '^9'}}, []],
     ['a script', {scripts: {format: 'prettier -w skeleton', ...scripts}}, []],
     ['settings of tools', {prettier: {semi: false}, packageManager: 'npm@11', author: 'Ann'}, []],
-    ['TypeScript moved by a linter\'s guide',
+    ['the same TypeScript as a development tool',
       {dependencies: {chai: '6.3.0'}, devDependencies: {typescript: '^6.0.3'}}, []],
     ['trial edits', {flotilla: {...flotilla, handout: {guidance: 'full', answers: false}}}, []],
     ['another role', {flotilla: {...flotilla, role: 'kit'}}, ['flotilla']],
