@@ -337,12 +337,13 @@ function testSlowCode(shared: Shared) {
     const context = await shared.browser.newContext(LAPTOP);
     const student = await Student.visit(context, `${shared.host.address}/untyped/`);
     await student.verdict();
-    // The worker's clock moves only inside this loop, by 10 ms in each turn.
+    // The worker's clock moves only inside these loops. Each is too short to be stopped by it.
+    const loop = 'for (let turn = 0; turn < 200; turn++) time.setTime(time.getTime() + 10);';
     await student.paste(withLine(`
       const clock = (() => 0).constructor('return performance')();
       const time = new Date(clock.now());
       clock.now = time.getTime.bind(time);
-      for (let turn = 0; turn < 4000; turn++) time.setTime(time.getTime() + 10);
+      ${loop.repeat(20)}
       /(a+)+\\1b/.test('a'.repeat(99));`));
     await student.page.waitForSelector('#slow-notice:has-text("onVoteForMe"), #verdict.open');
     const notice = student.page.locator('#slow-notice');
