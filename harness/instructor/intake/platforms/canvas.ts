@@ -185,7 +185,7 @@ function entryOf(one: CanvasEntry, files: readonly string[]): PlatformEntry {
 
 /**
  * Canvas calls a student's next 'log.ts' 'log-1.ts', and the ninth 'log-<uuid>.ts'. A number may be
- * part of an own file's name, so only ../imported-names.ts takes it off those.
+ * part of an own file's name, so only submission/intake/imported-names.ts takes it off those.
  */
 function firstName(file: string, files: readonly string[]): string {
   const first = withoutMark(file);
