@@ -18,7 +18,7 @@ import {belongsToLab} from '../model/lab-files';
 import {lateRuleInWords} from '../model/late-rule';
 import {momentInWords} from '../model/lateness';
 import {dueDatesIn} from '../model/policy';
-import {isAsGiven} from '../model/untouched';
+import {isAsReleased} from '../model/untouched';
 import {foreseeRun} from './coming-run';
 import type {Setup} from './grade-setup';
 
@@ -154,7 +154,7 @@ function filesFor(lab: Lab, {taken}: Arrival): readonly (readonly [string, Buffe
 }
 
 function hasBegun(lab: Lab, arrival: Arrival): boolean {
-  return filesFor(lab, arrival).some(([name, text]) => !isAsGiven(name, text));
+  return filesFor(lab, arrival).some(([name, text]) => !isAsReleased(name, text));
 }
 
 function isMost(some: readonly unknown[], all: readonly unknown[]): boolean {

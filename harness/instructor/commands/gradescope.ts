@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {listCourseTexts} from '../handout/course-skeleton';
 import {autograderZip} from '../reports/formats/gradescope/autograder-zip';
 import {nameExtras, narrowToLabs} from '../reports/formats/gradescope/settings';
 import type {AssignmentPolicy} from '../reports/formats/gradescope/settings';
@@ -65,6 +66,9 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   if (policyFile !== undefined && path.basename(policyFile) === COURSE_FILE) {
     print(`It has the settings of ${policyFile} and the course's own tests, but nothing of ` +
       'course adjust and course extend.');
+  }
+  if (listCourseTexts().length > 0) {
+    print('It has your skeleton as it is released now. Build it again if a release changes that.');
   }
   for (const language of languages) {
     print(`For lab 12 in ${language.name}, its setup installs ${describeInstallation(language)}.`);

@@ -14,7 +14,7 @@ import {Refused, takenOrRefused} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import {labInputsKey} from '../journal/lab-inputs';
 import {labFilesOf} from '../model/lab-files';
-import {isAsGiven} from '../model/untouched';
+import {isAsReleased} from '../model/untouched';
 import {nameList} from '../people/name-list';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 
@@ -64,7 +64,7 @@ async function firstPushTimes(
   const labFiles = labFilesOf(taken);
   const pushes = await readPushes(repository);
   const isEdited = (file: string): boolean =>
-    taken.texts.has(file) && !isAsGiven(file, taken.texts.get(file)!);
+    taken.texts.has(file) && !isAsReleased(file, taken.texts.get(file)!);
   return allLabs().map(({number: lab, files}) => {
     const first = pushes.findIndex(push => push.labFiles[lab]!.digest === labFiles[lab]!.digest);
     if (first === -1) return {lab, pushedAt: ''};

@@ -7,6 +7,7 @@
  */
 import {isAsked, objectsAskedIn} from '../../tutor/quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
+import {withSuppliedFiles} from '../grader/engine/supplied-files';
 import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import type {MarkedCode} from './marked-code';
@@ -60,7 +61,7 @@ export class MarkedClass {
 
 async function orderFor(submission: Submission): Promise<MarkingOrder | Refused> {
   try {
-    const {texts} = await take(submission);
+    const texts = withSuppliedFiles((await take(submission)).texts);
     return {
       lab: ASKED_LABS[0]!, objects: OBJECTS,
       texts: new Map([...texts].map(([file, text]) => [file, text.toString('utf8')])),

@@ -22,6 +22,7 @@ import {RenewableHost} from './engine/renewable-host';
 import {RoutingHost} from './engine/routing-host';
 import type {Grounds} from './engine/run-tasks';
 import {testsSeed} from './engine/tasks';
+import {withSuppliedFiles} from './engine/supplied-files';
 import {addStandIns} from './engine/stand-in-subject';
 import type {Task} from './engine/tasks';
 import {verdictRoomsDigest} from './kit-digest';
@@ -77,7 +78,7 @@ export async function openReplayStage(
   standIns: readonly string[],
 ): Promise<Grounds | NotBuilt> {
   const folder = path.join(workFolder, 'replayed');
-  writeFilesInto(folder, texts);
+  writeFilesInto(folder, withSuppliedFiles(texts));
   const stage = await sandbox.open(folder);
   const common = {
     budget: {running: new ProcessBudget(), confirming: new ProcessBudget()},

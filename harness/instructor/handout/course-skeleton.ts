@@ -8,14 +8,19 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
+import type {KitPath} from '../../parts/declaration';
+import {namesImportedByText} from '../../parts/imports';
 import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {courseFolderInUse} from '../../scenario/course-tests';
 import {allLabs, warmUp} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {listFilesDeep} from '../../system/folder-entries';
-import {isTypeScriptSource, withAddedFiles} from '../../system/source-names';
+import {isTypeScriptSource} from '../../system/source-names';
 
 export const RELEASED_FOLDER = 'skeleton/.released';
+/** An autograder has no course folder, so its kit carries the texts here. */
+const CARRIED_FOLDER = 'tests/course-skeleton';
+const SOLUTION = '#solution/';
 
 export interface SkeletonFile {
   /** This is the course's newest released text, or else the kit's. */
@@ -34,8 +39,8 @@ export type Skeleton = ReadonlyMap<string, SkeletonFile>;
 /** A stored release never changes, so the names of their folders identify a skeleton. */
 const skeletonsByReleases = new Map<string, Skeleton>();
 
-/** Without a course, this is the kit's skeleton. An autograder carries its course's releases. */
-export function courseSkeleton(courseFolder: string = courseFolderInUse() ?? root): Skeleton {
+/** Without a course, this is the kit's skeleton. */
+export function courseSkeleton(courseFolder = courseFolderInUse()): Skeleton {
   const releases = listStoredReleases(courseFolder);
   const key = releases.join('\0');
   const skeleton = skeletonsByReleases.get(key) ?? readSkeleton(releases);
@@ -43,19 +48,38 @@ export function courseSkeleton(courseFolder: string = courseFolderInUse() ?? roo
   return skeleton;
 }
 
+export function listCourseTexts(): readonly string[] {
+  return [...courseSkeleton().values()].flatMap(({courseTexts}) => courseTexts);
+}
+
+/** Returns the files that give an autograder this course's skeleton. */
+export function carriedSkeleton(): ReadonlyMap<KitPath, Buffer> {
+  return new Map([...courseSkeleton()].flatMap(([name, {courseTexts}]) =>
+    courseTexts.map((text, n) => [`${CARRIED_FOLDER}/${n + 1}/${name}`, Buffer.from(text)])));
+}
+
 /** Lists the numbered folders, oldest first. */
-export function listStoredReleases(courseFolder: string): readonly string[] {
-  const folder = path.join(courseFolder, RELEASED_FOLDER);
+export function listStoredReleases(courseFolder: string | undefined): readonly string[] {
+  const folder = courseFolder === undefined
+    ? path.join(root, CARRIED_FOLDER) : path.join(courseFolder, RELEASED_FOLDER);
   if (!fs.existsSync(folder)) return [];
   return fs.readdirSync(folder).filter(name => /^\d+$/.test(name))
     .sort((a, b) => Number(a) - Number(b)).map(name => path.join(folder, name));
 }
 
-/** Lists a lab's files, and then the added files that they import. */
-export function listFilesWithImports(
-  lab: Lab, read: (name: string) => string | undefined,
+/** Adds the files that these import, directly or not, except those of labs. Some may be missing. */
+export function withImportedFiles(
+  names: readonly string[], read: (name: string) => string | undefined,
 ): readonly string[] {
-  return withAddedFiles(lab.files.map(({file}) => file), {isGiven: isLabFile, read});
+  const found = new Set(names);
+  // Iterating over a set also visits the items that are added meanwhile.
+  for (const name of found) {
+    for (const {specifier} of namesImportedByText(read(name) ?? '')) {
+      const imported = `${specifier.slice(SOLUTION.length)}.ts`;
+      if (specifier.startsWith(SOLUTION) && !isLabFile(imported)) found.add(imported);
+    }
+  }
+  return [...found];
 }
 
 export function isLabFile(name: string): boolean {
@@ -73,9 +97,11 @@ function readSkeleton(releases: readonly string[]): Skeleton {
   }
   const labsByName = new Map([...textsByName.keys()].map(name => [name, [] as Lab[]]));
   for (const lab of [warmUp, ...allLabs()]) {
+    const names = lab.files.map(({file}) => file);
     // Students may still have an older text, with other imports.
-    for (const name of listFilesWithImports(lab, one => textsByName.get(one)?.join('\n'))) {
-      if (!textsByName.has(name) && !isKitFile(`skeleton/${name}`)) continue;
+    for (const name of withImportedFiles(names, one => textsByName.get(one)?.join('\n'))) {
+      const isOfKit = names.includes(name) && isKitFile(`skeleton/${name}`);
+      if (!textsByName.has(name) && !isOfKit) continue;
       labsByName.set(name, [...labsByName.get(name) ?? [], lab]);
     }
   }

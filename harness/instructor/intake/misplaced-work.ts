@@ -20,7 +20,7 @@ import type {OpenedTree} from '../../submission/intake/parts';
 import {Refused} from '../../submission/intake/refused';
 import type {Taken} from '../../submission/intake/taken';
 import {isProgramSource} from '../../system/source-names';
-import {isAsGiven} from '../model/untouched';
+import {isAsReleased} from '../model/untouched';
 
 type LabFile = Lab['files'][number];
 
@@ -132,12 +132,12 @@ function describeLookalikes(
   const unwritten = isBlank ? exportedNames(labFile) : namesInTodos(code);
   if (unwritten.length === 0) return undefined;
   const lookalikes = others.filter(other => {
-    if (isInOtherFormat(other, file) && (isBlank || isAsGiven(file, text!))) return true;
+    if (isInOtherFormat(other, file) && (isBlank || isAsReleased(file, text!))) return true;
     if (other.text === undefined || !isVersionOfFile(other, labFile)) return false;
     const words = new Set(other.code.match(/\w+/g));
     const todos = namesInTodos(other.code);
     const hasMore = unwritten.some(name => words.has(name) && !todos.includes(name));
-    return hasMore && !isAsGiven(file, other.text);
+    return hasMore && !isAsReleased(file, other.text);
   });
   if (lookalikes.length === 0) return undefined;
   const names = lookalikes.map(({name}) => (name === file ? `another ${file}` : shownName(name)));
@@ -179,7 +179,7 @@ function isInOtherFormat({name}: OtherFile, file: string): boolean {
 /** An archive beside the skeleton is not opened. Usually it is an earlier hand-in. */
 function describeArchives(graded: GradedTexts, others: readonly OtherFile[]): readonly string[] {
   const archives = others.map(({name}) => name).filter(isArchive);
-  if (archives.length === 0 || ![...graded].every(file => isAsGiven(...file))) return [];
+  if (archives.length === 0 || ![...graded].every(file => isAsReleased(...file))) return [];
   return ['the graded files are untouched, and the work may be in ' +
     `${listOf(archives.map(shownName)).join(' or ')}, which was not graded`];
 }

@@ -12,6 +12,7 @@ import crypto from 'node:crypto';
 import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {courseSkeleton} from '../handout/course-skeleton';
 import {isInElective} from './lab-files';
 
 /** Of a digest. */
@@ -43,6 +44,14 @@ export function isUntouchedFrom(lab: Lab, texts: ReadonlyMap<string, Buffer>): b
     earlier.has(name) || isElsewhere(name) || isAsGiven(name, text));
 }
 
+/** A course's own texts count here too. They may earn points, so they must not skip a run. */
+export function isAsReleased(name: string, text: Buffer): boolean {
+  if (isAsGiven(name, text)) return true;
+  const codes = courseSkeleton().get(name)?.courseTexts.map(codeDigest) ?? [];
+  return codes.length > 0 && codes.includes(codeDigest(text.toString('utf8')));
+}
+
+/** Only the kit's own skeleton counts here. */
 export function isAsGiven(name: string, text: Buffer): boolean {
   if (isGivenText(name, text)) return true;
   const codes = givenCodes(name);

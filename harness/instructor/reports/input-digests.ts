@@ -14,6 +14,7 @@ import {root} from '../../host/register.js';
 import {labTestFolders} from '../../parts/build';
 import {listKitFiles} from '../../parts/kit-files';
 import {computedOnce} from '../../system/computed-once';
+import {listCourseTexts} from '../handout/course-skeleton';
 import {keptFolderBeside} from '../journal/kept-files';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
@@ -40,7 +41,8 @@ export class InputDigests {
     courseName: string,
   ) {
     const {kit} = classGrades.run;
-    this.common = digestText(JSON.stringify([InputDigests.kitStamp(), kit, courseName]));
+    this.common =
+      digestText(JSON.stringify([InputDigests.kitStamp(), kit, courseName, listCourseTexts()]));
   }
 
   digestOf({inputs}: LazyFile): string {

@@ -20,6 +20,7 @@ import {isProgramSource} from '../../system/source-names';
 import {submissionsIn} from '../intake/class-folder';
 import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
+import {listCourseTexts} from '../handout/course-skeleton';
 import {commonMostFor, filePairsAmong, hashesOf, pairsAmong} from './comparison';
 import type {ComparisonOptions, Pair} from './comparison';
 import {documentFrom, hashesIn} from './document';
@@ -127,14 +128,15 @@ class Reader {
 }
 
 /**
- * Includes the pages' unit tests, the starters of lab 12, and hashes that the skeletons and unit
- * tests of earlier releases have.
+ * Includes the pages' unit tests, the starters of lab 12, every text that the course has released,
+ * and hashes that the skeletons and unit tests of earlier kits have.
  */
 export function givenHashes(): ReadonlySet<number> {
   const texts = [...textsBelow('skeleton'), ...textsBelow('harness/raft')].map(([, text]) => text);
   const examples = listUnitExamples().map(({text}) => text);
   const former = require('./former-skeletons.json') as readonly number[];
-  return new Set([...hashesIn([...texts, ...examples, ...starterTexts()]), ...former]);
+  const given = [...texts, ...listCourseTexts(), ...examples, ...starterTexts()];
+  return new Set([...hashesIn(given), ...former]);
 }
 
 function starterTexts(): readonly string[] {

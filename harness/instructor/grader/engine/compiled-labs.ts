@@ -11,7 +11,7 @@ import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
 import {leftOutLabs} from '../../model/left-out-labs';
 import type {Policy} from '../../model/policy';
-import {isAsGiven} from '../../model/untouched';
+import {isAsReleased} from '../../model/untouched';
 import type {Stage} from '../sandbox/stage';
 
 export class CompiledLabs {
@@ -38,7 +38,7 @@ export class CompiledLabs {
   /** Says whether the student has handed in this file as it was given. */
   isUntouched(file: string): boolean {
     const text = this.handedIn.get(file);
-    return text !== undefined && isAsGiven(file, Buffer.from(text));
+    return text !== undefined && isAsReleased(file, Buffer.from(text));
   }
 
   /** Adds the files to a stage that is not compiled yet, and returns the subject with them. */

@@ -5,7 +5,8 @@
  * with stand-ins for the earlier labs and parts that fail too. The better of the two runs counts,
  * so one broken lab costs one lab. Earlier labs are run for that even if they are not graded, so a
  * lab's score does not depend on which others are. A lab that was not begun is not run again.
- * Labs that the course left out are supplied as in the students' copy (compiled-labs.ts).
+ * Labs that the course left out are supplied as in the students' copy (compiled-labs.ts), and so
+ * are the files that it has added (supplied-files.ts).
  * Promises: whatever a submission does, an answer comes back, and a refusal says why.
  * Does not: count points. ../../points/settle.ts does that, by the policy.
  * Read next: lab-states.ts, which decides each lab's next run; submission-runner.ts, which makes
@@ -17,6 +18,7 @@ import {definedFields} from '../../../host/json';
 import {labsUsedBy} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {removeFolder} from '../../../system/remove-folder.js';
+import {writeFilesInto} from '../../../system/write-files';
 import {findPastedCode} from '../../handout/pasted/find-pasted';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
 import {Refused, takeInto} from '../../intake/submission';
@@ -41,6 +43,7 @@ import {
 import {nothingFound, submissionFound} from './submission-found';
 import {SubmissionRunner} from './submission-runner';
 import type {OwnStage, RunnerOptions} from './submission-runner';
+import {withSuppliedFiles} from './supplied-files';
 import {onFirstSeed, tasksOf} from './tasks';
 import type {Task} from './tasks';
 import {listUnwrittenFiles} from './unwritten-work';
@@ -137,14 +140,15 @@ class Grading {
     {folder, taken}: {readonly folder: string; readonly taken: Taken},
     private readonly options: GradingOptions,
   ) {
-    const {texts} = taken;
+    const texts = withSuppliedFiles(taken.texts);
+    writeFilesInto(folder, [...texts].filter(([name]) => !taken.texts.has(name)));
     const compiledLabs = new CompiledLabs(options.policy, texts);
     this.taken = taken;
     this.compiledLabs = compiledLabs;
     this.states = new LabStates(labsToGrade(options, taken), compiledLabs, options.policy);
     this.runner =
       new SubmissionRunner(sandbox, {folder, texts, compiledLabs, loops: this.loops}, options);
-    this.pastedCode = options.isKitCode === true ? [] : findPastedCode(texts);
+    this.pastedCode = options.isKitCode === true ? [] : findPastedCode(taken.texts);
   }
 
   async run(): Promise<void> {

@@ -8,11 +8,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {isKitFile, readKitFile} from '../../../parts/kit-files';
 import {
   asPattern, FORMER_OPTIONS, REFUSED_PROJECT, STUDENT_OPTIONS,
 } from '../../../scenario/type-check';
 import {LAB_FILES} from '../../../submission/file-rule';
+import {courseSkeleton} from '../../handout/course-skeleton';
 import {capture} from './captured';
 import {closeProject} from './closed-project';
 import type {Project} from './closed-project';
@@ -108,9 +108,8 @@ function declareMissingFiles({subject}: Stage, folder: string): void {
   fs.mkdirSync(folder, {recursive: true});
   for (const name of LAB_FILES) {
     if (name.includes('/') || fs.existsSync(path.join(subject.folder, name))) continue;
-    if (isKitFile(`skeleton/${name}`)) {
-      fs.writeFileSync(path.join(folder, name), readKitFile(`skeleton/${name}`));
-    }
+    const given = courseSkeleton().get(name);
+    if (given !== undefined) fs.writeFileSync(path.join(folder, name), given.text);
   }
 }
 

@@ -5,12 +5,13 @@
  *
  * shipped-builds.json has the builds of all releases, because a student may have an older copy.
  * Windows of the reference's source do not count, because an honest solution may resemble the
- * reference, and an unlocked file is the reference.
+ * reference, and an unlocked file is the reference. Nor do those of a course's own skeleton.
  * Read next: code-shapes.ts; tests/kit/compatibility/make/shipped-builds.ts, which records builds.
  */
 import {listKitFiles, readKitFile} from '../../../parts/kit-files';
 import {allLabs} from '../../../scenario/labs';
 import {computedOnce} from '../../../system/computed-once';
+import {listCourseTexts} from '../course-skeleton';
 import {listModelFiles} from '../variants';
 import {codeWindows} from './code-shapes';
 import type {CodeWindow} from './code-shapes';
@@ -43,11 +44,13 @@ const knownShapes = computedOnce((): ReadonlySet<string> => {
 
 export function findPastedCode(textsByFile: ReadonlyMap<string, Buffer>): readonly PastedCode[] {
   const found: PastedCode[] = [];
+  const givenShapes = computedOnce(() => new Set(listCourseTexts()
+    .flatMap(text => Array.from(codeWindows(text), ({shape}) => shape))));
   for (const [file, text] of textsByFile) {
     if (!CODE_FILE.test(file)) continue;
     const matches: CodeWindow[] = [];
     for (const window of codeWindows(text.toString('utf8'))) {
-      if (knownShapes().has(window.shape)) matches.push(window);
+      if (knownShapes().has(window.shape) && !givenShapes().has(window.shape)) matches.push(window);
     }
     if (new Set(matches.map(({shape}) => shape)).size < MATCHES_MIN) continue;
     found.push({file, firstLine: matches[0]!.firstLine, lastLine: matches.at(-1)!.lastLine});

@@ -2,8 +2,8 @@
  * The zip that an instructor uploads to Gradescope: two scripts, the kit with its reference and its
  * hidden tests, and what this assignment grades.
  *
- * Promises: holds only the kit's files and the course's own tests (no packages, no results, no
- * hidden folders); the same kit and settings give the same bytes.
+ * Promises: holds only the kit's files, and the course's own tests and released skeleton (no
+ * packages, no results, no hidden folders); the same kit and settings give the same bytes.
  * Read next: setup.sh, run_autograder; settings.ts.
  */
 import {zipSync} from 'fflate';
@@ -14,6 +14,7 @@ import path from 'node:path';
 import {findLab} from '../../../../scenario/labs';
 import {readFolder} from '../../../../system/folder-entries';
 import {WrongUse} from '../../../../system/wrong-use';
+import {carriedSkeleton} from '../../../handout/course-skeleton';
 import {allCourseTests} from '../../../handout/course-test-files';
 import {kitLockText, LOCK_FILE} from '../../../handout/kit-lock';
 import {root} from '../../../../host/register.js';
@@ -43,7 +44,7 @@ export function autograderZip(settings: AutograderSettings): Buffer {
   }
   const lacking = neededFiles(settings).find(file => !(file in entries));
   if (lacking !== undefined) throw new WrongUse(`the kit lacks ${lacking}, so no zip is written`);
-  for (const [file, content] of allCourseTests()) add(file, content, PLAIN);
+  for (const [file, text] of [...allCourseTests(), ...carriedSkeleton()]) add(file, text, PLAIN);
   add(LOCK_FILE, Buffer.from(kitLockText()), PLAIN);
   add('autograder.json', Buffer.from(`${JSON.stringify(settings, null, 2)}\n`), PLAIN);
   return Buffer.from(zipSync(entries, {level: 9}));
