@@ -1,9 +1,9 @@
 /**
- * `flotilla course edit`: copies a page of the kit into the course's pages/, for staff to edit.
+ * `flotilla course edit`: copies a page or a file of the skeleton into the course, to be edited.
  *
- * It also merges a newer kit's changes into the pages that are there.
+ * It also merges a newer kit's changes into the files that are there.
  * Promises: it overwrites no edit. A conflict is marked in the file, with both texts.
- * Read next: handout/own-pages.ts.
+ * Read next: handout/edited-files.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,20 +12,26 @@ import {root} from '../../host/register.js';
 import type {KitPath} from '../../parts/declaration';
 import {findGraded, folderOf, warmUp} from '../../scenario/labs';
 import type {NamedLab} from '../../scenario/labs';
-import {writeFilesInto} from '../../system/write-files';
 import {runUserGit} from '../../system/user-git';
 import {WrongUse} from '../../system/wrong-use';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {choiceBehind} from '../handout/carried-choice';
+import {isUnlocked} from '../handout/choice';
+import {withImportedFiles} from '../handout/course-skeleton';
+import type {EditedFiles} from '../handout/edited-files';
 import {repeatRelease} from '../handout/lost-text';
+import {SKELETON} from '../handout/next-release';
 import {isPagePlace, OwnPages, PAGES_FOLDER, readPageIn} from '../handout/own-pages';
+import {OwnSkeleton, readInKit} from '../handout/own-skeleton';
 import {HANDOUT} from '../handout/page-sources';
 import {isSameText} from '../handout/release-record';
 import {readLastRelease} from '../handout/releases';
 import {mergeTexts} from '../handout/text-merge';
+import {isAsGiven} from '../model/untouched';
 
 export interface EditRequest {
-  /** A lab, a part such as '7a', 'handout', or a path in the kit. The default is all own pages. */
+  /** A lab, a part such as '7a', 'handout', or a path in the kit. The default is all own files. */
   readonly page?: string | undefined;
   readonly chapter?: boolean;
   readonly fromRelease?: boolean;
@@ -40,21 +46,29 @@ export async function courseEditCommand(
 
 /** Returns the lines to print. @throws WrongUse */
 export function editPage(course: CourseFolder, request: EditRequest): readonly string[] {
-  const pages = new OwnPages(course.folder);
+  const [pages, skeleton] = [new OwnPages(course.folder), new OwnSkeleton(course.folder)];
   if (request.page === undefined) {
     if (request.chapter === true || request.fromRelease === true) {
       throw new WrongUse('name the page, as in: course edit 3');
     }
-    const files = pages.list().filter(isPagePlace);
-    if (files.length === 0) return ['The course has no pages yet. Begin with: course edit 1'];
-    return files.map(file => updatePage(pages, file) ?? `${showPath(pages, file)} is up to date.`);
+    const lines = [pages, skeleton].flatMap(own => own.listEditable()
+      .map(file => updateFile(own, file) ?? `${showPath(own, file)} is up to date.`));
+    return lines.length > 0 ? lines : ['The course has no pages yet. Begin with: course edit 1'];
   }
-  const file = findPage(request.page, request.chapter === true);
-  const note = request.fromRelease === true ? takeFromRelease(course, pages, file)
-    : pages.read(file) === undefined ? beginEdit(pages, file) : updatePage(pages, file);
+  const inKit = findPage(request.page, request.chapter === true);
+  const isCode = inKit.startsWith(SKELETON);
+  if (isCode && skeleton.isOfKit) {
+    throw new WrongUse('a course with its own skeleton needs its own folder: move course.json ' +
+      'and its files out of the kit\'s top folder');
+  }
+  const [own, file] = isCode ? [skeleton, inKit.slice(SKELETON.length)] : [pages, inKit];
+  const note = request.fromRelease === true ? takeFromRelease(course, own, file)
+    : own.read(file) !== undefined ? updateFile(own, file)
+      : isCode ? beginCodeEdit(skeleton, file) : beginPageEdit(pages, file);
   return [
     ...note === undefined ? [] : [note],
-    `Edit ${showPath(pages, file)}. Students get it with the next course release.`,
+    `Edit ${showPath(own, file)}. Students get it with the next course release${
+      isCode ? ' that has its lab' : ''}.`,
   ];
 }
 
@@ -73,64 +87,89 @@ function findPage(word: string, isChapter: boolean): KitPath {
 }
 
 function checkedPlace(file: KitPath): KitPath {
-  if (isPagePlace(file)) return file;
-  throw new WrongUse(`a course cannot edit ${file}: name a lab, handout, or a page or picture ` +
-    'such as labs/1-log/chapter.md');
+  if (isPagePlace(file) || file.startsWith(SKELETON) && file.endsWith('.ts')) return file;
+  throw new WrongUse(`a course cannot edit ${file}: name a lab, handout, or a file ` +
+    'such as labs/1-log/chapter.md or skeleton/log.ts');
 }
 
 /** An edit that was made in the kit comes along, and counts as the course's from now on. */
-function beginEdit(pages: OwnPages, file: KitPath): string | undefined {
+function beginPageEdit(pages: OwnPages, file: KitPath): string | undefined {
   const text = readPageIn(root, file);
   if (text === undefined) {
     throw new WrongUse(`the kit has no ${file}. To add a file, save it as ` +
       `${showPath(pages, file)}, and link to it from a page`);
   }
-  const base = readUnedited(file) ?? text;
+  const base = (pages.isText(file) ? readUnedited(file) : undefined) ?? text;
   pages.write(file, text, base);
   if (isSameText(text, base)) return undefined;
   return `The copy has your edits of the kit's ${file}, so you can take them back there.`;
 }
 
+/** Code that was changed in the kit comes along, with the files that were added there for it. */
+function beginCodeEdit(skeleton: OwnSkeleton, file: string): string | undefined {
+  const text = readInKit(file);
+  if (text === undefined) {
+    throw new WrongUse(`the kit has no ${SKELETON}${file}. To add a file, save it as ` +
+      `${showPath(skeleton, file)}, and import it in a lab's file`);
+  }
+  const unedited = readUnedited(SKELETON + file) ?? text;
+  // A changed text as the base would make the merge drop the change once the kit is restored.
+  const base = isAsGiven(file, unedited) ? unedited : undefined;
+  const [, ...added] = withImportedFiles([file], name => readInKit(name)?.toString())
+    .filter(name => skeleton.read(name) === undefined && readInKit(name) !== undefined);
+  for (const name of added) skeleton.write(name, readInKit(name)!, undefined);
+  skeleton.write(file, text, base);
+  if (isSameText(text, base)) return undefined;
+  const moved = [file, ...added].map(name => SKELETON + name).join(', ');
+  return `The course now has your edits of the kit's ${moved}. Undo them in the kit.`;
+}
+
 /** Returns the text before this clone's own commits and edits, if git knows it. */
 function readUnedited(file: KitPath): Buffer | undefined {
-  if (!file.endsWith('.md') || !fs.existsSync(path.join(root, '.git'))) return undefined;
+  if (!fs.existsSync(path.join(root, '.git'))) return undefined;
   const commit = runUserGit(root, ['merge-base', 'HEAD', '@{upstream}']).output?.trim() ?? 'HEAD';
   const {output} = runUserGit(root, ['show', `${commit}:${file}`]);
   return output === undefined ? undefined : Buffer.from(output);
 }
 
 /** Returns undefined if the kit has not changed the file. */
-function updatePage(pages: OwnPages, file: KitPath): string | undefined {
-  const merge = pages.mergeWithKit(file);
+function updateFile(own: EditedFiles, file: string): string | undefined {
+  const merge = own.mergeWithKit(file);
   if (merge === undefined) return undefined;
-  const shown = showPath(pages, file);
-  const ofKit = readPageIn(root, file)!;
-  if (merge.hasConflict && !file.endsWith('.md')) {
-    pages.write(file, pages.read(file)!, ofKit);
+  const shown = showPath(own, file);
+  const ofKit = own.readOfKit(file)!;
+  if (merge.hasConflict && !own.isText(file)) {
+    own.write(file, own.read(file)!, ofKit);
     return `Your ${shown} stays, but the kit has a newer one: ${path.join(root, file)}`;
   }
-  pages.write(file, merge.text, ofKit);
+  own.write(file, merge.text, ofKit);
   return merge.hasConflict ? describeConflict(shown, merge.text)
     : `${shown} now has the kit's newer text too.`;
 }
 
-/** A released page lacks answers and marks, so only its differences are carried into the source. */
-function takeFromRelease(course: CourseFolder, pages: OwnPages, file: KitPath): string {
+/** A release adapts pages and comments, so only its differences are carried into the source. */
+function takeFromRelease(course: CourseFolder, own: EditedFiles, file: string): string {
   const last = readLastRelease(course.studentKitFolder);
-  const released = last?.files.get(file);
+  const inKit = own.kitPathOf(file);
+  const isCode = own instanceof OwnSkeleton;
+  const released = (isCode ? last?.files.get(`revised/${file}`) : undefined) ??
+    last?.files.get(inKit);
   if (last === undefined || released === undefined) {
-    throw new WrongUse(`no release in student-kit/ has ${file}`);
+    throw new WrongUse(`no release in student-kit/ has ${inKit}`);
   }
-  const {sources} = pages.check();
-  const repeated = repeatRelease(last, {ownPages: sources}).get(file);
-  const ofKit = readPageIn(root, file);
+  if (isCode && isUnlocked(choiceBehind(last), file)) {
+    throw new WrongUse(`${inKit} is unlocked, so the release has the kit's solution of it`);
+  }
+  const {sources} = own instanceof OwnPages ? own.check() : own.mergeAll();
+  const repeated = repeatRelease(last, !isCode ? {ownPages: sources}
+    : {ownSkeleton: new Map([...sources].map(([name, text]) => [name, String(text)]))}).get(inKit);
+  const ofKit = own.readOfKit(file);
   const source = sources.get(file) ?? ofKit;
-  const isAdapted = file.endsWith('.md') && source !== undefined && repeated !== undefined;
+  const isAdapted = own.isText(file) && source !== undefined && repeated !== undefined;
   const merge = isAdapted ? mergeTexts({own: released, original: repeated, fresh: source})
     : {text: released, hasConflict: false};
-  if (ofKit === undefined) writeFilesInto(pages.folder, [[file, merge.text]]);
-  else pages.write(file, merge.text, ofKit);
-  const shown = showPath(pages, file);
+  own.write(file, merge.text, ofKit);
+  const shown = showPath(own, file);
   return merge.hasConflict ? describeConflict(shown, merge.text)
     : `${shown} now has the text of release ${last.number}.`;
 }
@@ -141,6 +180,6 @@ function describeConflict(shown: string, text: Buffer): string {
     'delete the lines <<<<<<<, ======= and >>>>>>>.';
 }
 
-function showPath(pages: OwnPages, file: KitPath): string {
-  return path.relative('.', path.join(pages.folder, file));
+function showPath({folder}: EditedFiles, file: string): string {
+  return path.relative('.', path.join(folder, file));
 }

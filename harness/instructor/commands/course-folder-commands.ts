@@ -58,14 +58,15 @@ function addReleaseCommand(course: Command): void {
     .option('--proof <extent>', 'how thoroughly to check the students\' copy: all or quick', 'all')
     .option('--no-proof', 'do not check the students\' copy')
     .option('--anyway', DROP_TEXT)
+    .option('--yes', 'do not ask before giving students new text of the course\'s skeleton/')
     .action(lazily(() =>
       require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
   addCourseCommand(course, 'edit')
-    .description('copy a page into the course\'s pages/, to edit it there')
-    .argument('[page]', 'a lab such as 3 or 7a, handout, or a path such as labs/1-log/chapter.md ' +
-      '(default: merge a newer kit\'s changes into all your pages)')
+    .description('copy a page or a file of the skeleton into the course, to edit it there')
+    .argument('[file]', 'a lab such as 3 or 7a, handout, or a path such as skeleton/log.ts or ' +
+      'labs/1-log/chapter.md (default: merge a newer kit\'s changes into all your files)')
     .option('--chapter', 'edit the lab\'s chapter instead of its page')
-    .option('--from-release', 'also copy the page edits that are in the last release')
+    .option('--from-release', 'also copy the edits that are in the last release')
     .action(lazily(() =>
       require('./course-edit') as typeof import('./course-edit'), 'courseEditCommand'));
 }

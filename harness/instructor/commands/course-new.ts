@@ -23,7 +23,9 @@ import {
   makeTeamFiles, policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
 import type {OldResults} from '../course-folder/take-over';
+import {RELEASED_FOLDER} from '../handout/course-skeleton';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
+import {OwnSkeleton} from '../handout/own-skeleton';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
@@ -146,7 +148,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   });
   if (lastYear === undefined) writePointLists(paths, policy);
   else if (fs.existsSync(lastYear.testsFolder)) copyFolder(lastYear.testsFolder, paths.testsFolder);
-  if (lastYear !== undefined) copyOwnPages(from!, paths.folder);
+  if (lastYear !== undefined) copyOwnText(from!, paths.folder);
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   if (rubric !== undefined) recordCarriedRubric(paths.folder, rubric);
@@ -157,7 +159,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   for (const note of exportNotes) print(note);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
-  for (const note of notesOnCopiedPages(paths.folder)) print(note);
+  for (const note of notesOnCopiedText(paths.folder)) print(note);
   if (rubric !== undefined) for (const line of describeCarriedRubric(rubric)) print(line);
   if (old === undefined) {
     if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
@@ -183,16 +185,27 @@ function reportTakeOver(course: CourseFolder, {grades, journals}: OldResults, fr
   change.finish(change.record(), `Took over ${from}.`);
 }
 
-/** The pages' bases come along, so a newer kit's changes are still merged in. */
-function copyOwnPages(from: string, to: string): void {
-  const pages = new OwnPages(from);
-  if (pages.list().length > 0) copyFolder(pages.folder, new OwnPages(to).folder);
+/**
+ * The bases come along, so a newer kit's changes are still merged in. The released texts do not,
+ * because the new class has been given nothing yet.
+ */
+function copyOwnText(from: string, to: string): void {
+  const released = path.resolve(from, RELEASED_FOLDER);
+  for (const Folder of [OwnPages, OwnSkeleton]) {
+    const old = new Folder(path.resolve(from));
+    if (old.list().length === 0) continue;
+    copyFolder(old.folder, new Folder(to).folder, file => file !== released);
+  }
 }
 
-function notesOnCopiedPages(folder: string): readonly string[] {
+function notesOnCopiedText(folder: string): readonly string[] {
   const pages = new OwnPages(folder).list().filter(file => file.endsWith('.md'));
-  return naming(`It has the old course's text in ${PAGES_FOLDER}/. Check it for dates and names`,
-    pages);
+  return [
+    ...naming(`It has the old course's text in ${PAGES_FOLDER}/. Check it for dates and names`,
+      pages),
+    ...naming('It has the old course\'s skeleton/. Each release asks before it gives that away',
+      new OwnSkeleton(folder).listEditable()),
+  ];
 }
 
 function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): string[] {

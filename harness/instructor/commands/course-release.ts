@@ -8,6 +8,7 @@ import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
 import {localFolderOf} from '../course-folder/kit-link';
 import {OwnPages} from '../handout/own-pages';
+import {OwnSkeleton} from '../handout/own-skeleton';
 import {listReleases} from '../handout/releases';
 import {WrongUse} from '../../system/wrong-use';
 import {notesOnOffsets} from './grade-options';
@@ -15,7 +16,8 @@ import {handOut} from './handout';
 import type {HandoutOptions} from './handout';
 import {writeCourseRelease} from './release-words';
 
-type ReleaseOptions = CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | 'proof' | 'anyway'>;
+type ReleaseOptions =
+  CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | 'proof' | 'anyway' | 'yes'>;
 
 export async function courseReleaseCommand(
   labs: readonly string[], options: ReleaseOptions,
@@ -29,10 +31,10 @@ export async function courseReleaseCommand(
     ...handout, ...labs.length === 0 ? {} : {labs: labs.join(',')},
     out: path.relative(process.cwd(), studentKitFolder) || studentKitFolder,
     unlock: [...handout.unlock ?? [], ...options.unlock ?? []],
-    hunts: options.hunts === true, proof: options.proof, anyway: options.anyway,
+    hunts: options.hunts === true, proof: options.proof, anyway: options.anyway, yes: options.yes,
   }, {
-    policy, pages: new OwnPages(folder), localFolder: localFolderOf(folder),
-    expectsHunts: handout.hunts === true,
+    policy, pages: new OwnPages(folder), skeleton: new OwnSkeleton(folder),
+    localFolder: localFolderOf(folder), expectsHunts: handout.hunts === true,
     writeCommand: advised => writeCourseRelease(options, advised),
   });
 }

@@ -26,8 +26,8 @@ export function refuseFilledSkeleton(choice: Choice, released: CopyFiles = new M
     .map(({file}) => `skeleton/${file}`);
   if (filled.length === 0) return;
   throw new WrongUse(`students would get code that was written into the kit's ${
-    nameList(filled)}: save that work elsewhere, and undo it in the kit. To hand out a changed ` +
-    'skeleton, see "Editing the skeleton" in docs/handing-out.md');
+    nameList(filled)}: save that work elsewhere, and undo it in the kit. If students should get ` +
+    `it, first move each file into your course, as in: npx flotilla course edit ${filled[0]}`);
 }
 
 function isUnwritten({file, functions}: LabFile): boolean {

@@ -13,6 +13,7 @@ import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
 import {rememberReleasedText} from '../handout/lost-text';
 import type {CourseText} from '../handout/lost-text';
 import {nextRelease} from '../handout/next-release';
+import type {OwnSkeleton} from '../handout/own-skeleton';
 import {isSearched} from '../../scenario/labs';
 import {courseFrom} from '../points/course-labs';
 import {tryLanguages} from '../grader/sandbox/language-trial';
@@ -28,6 +29,7 @@ import {EXIT} from '../../cli/exit-codes';
 import {refuseEarlySolutions, writeLabsForHunts} from './early-solutions';
 import type {Releasing} from './early-solutions';
 import {refuseFilledSkeleton} from './filled-skeleton';
+import {confirmGivenCode, notesOnOwnSkeleton} from './given-code';
 import {policyForCopy} from './grade-options';
 import {checkReleasedText, notesOnOwnPages} from './release-text';
 import {writeHandout} from './release-words';
@@ -50,6 +52,8 @@ export interface HandoutOptions {
   readonly policy?: string;
   /** True if the release may drop text that another clone has released. */
   readonly anyway?: boolean | undefined;
+  /** True if the release may give away new text of the course's skeleton without asking. */
+  readonly yes?: boolean | undefined;
   /** False after --no-proof. */
   readonly proof: string | false;
 }
@@ -60,6 +64,7 @@ export async function handoutCommand(options: HandoutOptions): Promise<void> {
 
 interface ReleasingCourse extends CourseText, Pick<Releasing, 'writeCommand'> {
   readonly policy: Policy;
+  readonly skeleton: OwnSkeleton;
   /** True if the course has the setting `handout.hunts`. */
   readonly expectsHunts: boolean;
 }
@@ -84,24 +89,24 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
       writeCommand: course?.writeCommand ??
         (advised => writeHandout({...options, out, policy: file}, asked, advised)),
     });
-    refuseFilledSkeleton(choice, building.last?.files);
+    const released = building.last?.files ?? new Map<string, Buffer>();
+    refuseFilledSkeleton(choice, released);
+    const skeleton = course?.skeleton.chooseFor(choice);
+    choice = {...choice, ownSkeleton: skeleton?.texts};
     const textNotes = [
+      ...skeleton === undefined ? [] : notesOnOwnSkeleton(skeleton),
       ...pages === undefined ? [] : notesOnOwnPages(pages),
       ...checkReleasedText(building.last, choice, {course, anyway: options.anyway === true}),
     ];
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.once(signal, () => void leave(EXIT.interrupted));
     }
-    if (policy !== undefined) {
-      const {labs} = choice;
-      const versions =
-        extent === 'none' ? releasedVersions(out) : await tryLanguages({labs, policy});
-      choice = {...choice, course: courseFrom(policy, labs, versions)};
-    }
+    if (policy !== undefined) choice = await withCourse(choice, policy, {out, extent});
     printChoice(choice, asked);
     for (const note of [...notesOnHunts(choice, course), ...textNotes]) print(`  ${note}`);
+    if (course) await confirmGivenCode(choice, {...course, released, isAgreed: !!options.yes});
     await build(building, choice, extent);
-    course?.pages.recordMissingBases();
+    if (course) recordInCourse(course, choice);
     rememberReleasedText(choice, course);
   } catch (error) {
     building.clean();
@@ -110,6 +115,20 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
     await leave(1);
   }
   await leave(0);
+}
+
+async function withCourse(
+  choice: Choice, policy: Policy, {out, extent}: {readonly out: string; readonly extent: string},
+): Promise<Choice> {
+  const {labs} = choice;
+  const versions = extent === 'none' ? releasedVersions(out) : await tryLanguages({labs, policy});
+  return {...choice, course: courseFrom(policy, labs, versions)};
+}
+
+function recordInCourse({pages, skeleton}: ReleasingCourse, {ownSkeleton}: Choice): void {
+  skeleton.storeReleased(ownSkeleton ?? new Map());
+  skeleton.recordMissingBases();
+  pages.recordMissingBases();
 }
 
 function askedChoice(options: HandoutOptions, policy: Policy | undefined): AskedChoice {
@@ -181,7 +200,7 @@ async function build(
     print(`  not committed: ${counted(uncommitted, 'file')} of the copy ${
       uncommitted === 1 ? 'differs' : 'differ'} from the kit's last commit (see git status)`);
     if (choice.ownPages !== undefined) {
-      print('  Other clones lack these edits. To keep a page\'s in the course, use course edit.');
+      print('  Other clones lack these edits. To keep them in the course, use course edit.');
     }
   }
   if (extent === 'none') print('  nothing was proved (--no-proof)');

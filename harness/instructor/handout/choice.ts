@@ -38,6 +38,8 @@ export interface Choice {
   readonly setApart?: readonly string[];
   /** A course's own pages and pictures, by their paths in the kit. They replace the kit's. */
   readonly ownPages?: ReadonlyMap<string, Buffer> | undefined;
+  /** A course's own texts for this copy, by their names within the skeleton. */
+  readonly ownSkeleton?: ReadonlyMap<string, string> | undefined;
 }
 
 /** Brief: the skeleton as it is. Full: its comments also say how each function is written. */

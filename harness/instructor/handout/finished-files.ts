@@ -36,6 +36,12 @@ export function solvedFile(file: string, choice: Choice): string {
   return referenceWithout(file, unwritten.filter(({lab}) => absent.includes(lab)));
 }
 
+/** The reference's file, in which the named functions are as unwritten as in the skeleton. */
+export function referenceLeaving(file: string, names: readonly string[]): string {
+  return referenceWithout(file,
+    unwrittenIn(parse('skeleton', file)).filter(({name}) => names.includes(name)));
+}
+
 function referenceWithout(file: string, later: readonly Unwritten[]): string {
   const reference = parse('reference', file);
   if (later.length === 0) return reference.text;
@@ -125,7 +131,10 @@ function eachFunction(
 }
 
 function parse(folder: string, file: string): TypeScript.SourceFile {
+  return parseText(fs.readFileSync(path.join(root, folder, file), 'utf8'));
+}
+
+export function parseText(text: string): TypeScript.SourceFile {
   const ts = requireTypeScript();
-  const text = fs.readFileSync(path.join(root, folder, file), 'utf8');
-  return ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
+  return ts.createSourceFile('file.ts', text, ts.ScriptTarget.Latest, true);
 }

@@ -23,16 +23,25 @@ export interface CommentedPart {
   readonly comment: Span | undefined;
 }
 
+/** A comment that a course has changed stays as it is. */
 export function withFullComments(file: string, text: string): string {
-  return withCommentsOf(fs.readFileSync(path.join(root, 'reference', file), 'utf8'), text);
+  const read = (folder: string): string => fs.readFileSync(path.join(root, folder, file), 'utf8');
+  const brief = read('skeleton');
+  if (text === brief) return withCommentsOf(read('reference'), text);
+  const [ofKit, own] = [listComments(brief.replaceAll('\r\n', '\n')), listComments(text)];
+  return withCommentsOf(read('reference'), text, name => own.get(name) === ofKit.get(name));
+}
+
+function listComments(text: string): ReadonlyMap<string, string | undefined> {
+  return new Map(commentedParts(text).map(({name, comment}) =>
+    [name, comment === undefined ? undefined : text.slice(comment.start, comment.end)]));
 }
 
 /** @param isMeant Which parts get the other text's comments; all by default. */
 export function withCommentsOf(
   other: string, text: string, isMeant: (name: string) => boolean = () => true,
 ): string {
-  const comments = new Map(commentedParts(other).map(({name, comment}) =>
-    [name, comment === undefined ? undefined : other.slice(comment.start, comment.end)]));
+  const comments = listComments(other);
   return commentedParts(text).filter(({name}) => isMeant(name)).reverse()
     .reduce((all, {name, comment}) => {
       const put = comments.get(name);

@@ -19,6 +19,7 @@ import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
 import {COURSE_TESTS_SENTENCE} from './course-pages';
+import {courseSkeleton} from './course-skeleton';
 import {hasWholeHistory, keyLines, readLinesInHistory, ReleasedLines} from './known-lines';
 import {SKELETON} from './next-release';
 import {isPagePlace, PAGES_FOLDER, readPageIn} from './own-pages';
@@ -46,9 +47,11 @@ export interface TextChange {
 }
 
 /** Returns the files that the last release would have had with today's sources. */
-export function repeatRelease(last: LastRelease, {ownPages}: Pick<Choice, 'ownPages'>): CopyFiles {
+export function repeatRelease(
+  last: LastRelease, {ownPages, ownSkeleton}: Pick<Choice, 'ownPages' | 'ownSkeleton'>,
+): CopyFiles {
   const kept = new Map([...last.files].filter(([file]) => file.startsWith(SKELETON)));
-  return copyFiles({...choiceBehind(last), ownPages}, kept);
+  return copyFiles({...choiceBehind(last), ownPages, ownSkeleton}, kept);
 }
 
 export function findTextChanges(
@@ -97,7 +100,9 @@ class TextOrigins {
   /** @param removed maps the keys of released lines that are gone to those lines. */
   judge(file: KitPath, removed: ReadonlyMap<string, string>): TextChange {
     const ofKit = removed.size === 0 ? new Set() : readLinesOfKit(file);
-    const lost = [...removed].filter(([key]) => !ofKit.has(key));
+    const ofCourse = courseSkeleton().get(file.slice(SKELETON.length))?.courseTexts ?? [];
+    const given = keyLines(file, Buffer.from(ofCourse.join('\n')));
+    const lost = [...removed].filter(([key]) => !ofKit.has(key) && !given.has(key));
     const wasOwn = this.last.ownPages.includes(file);
     const base = keyLines(file, this.course?.pages.readBase(file));
     const isOfCourse = this.knownToCourse(file);

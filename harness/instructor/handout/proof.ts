@@ -20,6 +20,7 @@ import type {CopyFiles} from './copy-files';
 import {solvedFile} from './finished-files';
 import {leaksIn} from './leaks';
 import {namesRefused} from './names';
+import {isSameText} from './release-record';
 import {writeFiles} from './write-copy';
 import {warmUp} from '../../scenario/labs';
 import {writeTestCommand} from '../../system/test-command';
@@ -35,7 +36,7 @@ export interface ProofOptions {
   readonly trial: string;
   /** Quick: the kit's own packages and cache, and the first two labs. */
   readonly extent: 'all' | 'quick';
-  /** The last release. Its files of `skeleton/` are out already, so they cannot leak now. */
+  /** The last release. Its texts of the skeleton are out already, so they cannot leak now. */
   readonly released?: CopyFiles;
   /** Told one line for each thing that was proved. */
   readonly tell: (line: string) => void;
@@ -58,8 +59,9 @@ export async function prove(files: CopyFiles, options: ProofOptions): Promise<vo
 export function proveContents(
   files: CopyFiles, {choice, released, tell}: Pick<ProofOptions, 'choice' | 'released' | 'tell'>,
 ): void {
-  const leaks = leaksIn(files, choice)
-    .filter(({file}) => !file.startsWith('skeleton/') || released?.has(file) !== true);
+  const isOut = (file: string): boolean =>
+    /^(?:skeleton|revised)\//.test(file) && isSameText(released?.get(file), files.get(file));
+  const leaks = leaksIn(files, choice).filter(({file}) => !isOut(file));
   if (leaks.length > 0) {
     throw new NotProved(['something of the instructor\'s is in the copy:', ...leaks.map(
       ({file, source, text}) => `  ${file} has a piece of ${source}: ${text}`)].join('\n'));
@@ -123,7 +125,10 @@ async function proveUnwritten(
   if (unwritten.length === 0) return;
   const ran = expectCode(await testIn(folder, [...words, '--verbose']), 1);
   expectText(ran, /^Subject: skeleton \(your code\)\n/m);
-  const isBare = choice.unlocked.length === 0 && neededFiles(choice).length === 0;
+  // A course's given code may pass tests, and students keep it if the course takes it back.
+  const hasGivenCode = filesOf(choice.labs).some(({file}) =>
+    choice.ownSkeleton?.has(file) === true || fs.existsSync(path.join(folder, 'revised', file)));
+  const isBare = !hasGivenCode && choice.unlocked.length === 0 && neededFiles(choice).length === 0;
   if (isBare) expectText(ran, /\n0 passed, \d+ failed\n$/);
   for (const {number} of unwritten) {
     expectText(ran, new RegExp(`^Lab ${number}[a-z]? [·-] .*\\n(?:(?!Lab \\d).*\\n)*?` +

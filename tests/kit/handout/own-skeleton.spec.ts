@@ -1,0 +1,96 @@
+/** Tests what a release takes from a course's skeleton/, and what it tells the instructor. */
+import {expect} from 'chai';
+import {choose} from '../../../harness/instructor/handout/choice';
+import {withFullComments} from '../../../harness/instructor/handout/full-comments';
+import {OwnSkeleton} from '../../../harness/instructor/handout/own-skeleton';
+import {findSkeletonNews} from '../../../harness/instructor/handout/skeleton-news';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
+import {writeFilesInto} from '../../../harness/system/write-files';
+
+const LOG = readKitFile('skeleton/log.ts');
+const TODO = 'return todo(1, \'lastTerm\');';
+
+describe('the files of a course\'s skeleton/', () => {
+  let folder: string;
+  beforeEach(() => { folder = makeTemporaryFolder('flotilla-skeleton-'); });
+  afterEach(() => removeFolder(folder));
+
+  function chooseFrom(files: Record<string, string | Buffer>, choice = choose('1')) {
+    const skeleton = new OwnSkeleton(folder);
+    writeFilesInto(skeleton.folder, Object.entries(files));
+    return skeleton.chooseFor(choice);
+  }
+
+  it('leave with the first lab that imports them, and not for a comment', () => {
+    const files = {
+      'log.ts': `// See '#solution/votes'.\n${LOG}`, 'votes.ts': '', 'scratch.ts': '',
+      'election.ts': 'import \'#solution/votes\';\n',
+    };
+    expect([...chooseFrom(files).texts.keys()]).to.deep.equal(['log.ts']);
+    const {texts, unused} = chooseFrom(files, choose('1-5'));
+    expect([...texts.keys()]).to.deep.equal(['log.ts', 'election.ts', 'votes.ts']);
+    expect(unused).to.deep.equal(['skeleton/scratch.ts']);
+  });
+
+  it('stay behind with their helpers if their lab is unlocked', () => {
+    const files = {'log.ts': 'import \'#solution/checks\';\n', 'checks.ts': ''};
+    const {texts, unlocked} = chooseFrom(files, choose('1', ['1']));
+    expect([texts.size, unlocked]).to.deep.equal([0, ['skeleton/log.ts']]);
+  });
+
+  it('are unchanged if an editor has only saved them in another way', () => {
+    const saved = Buffer.from(`\uFEFF${LOG.replaceAll('\n', '\r\n')}`, 'utf16le');
+    expect(chooseFrom({'log.ts': saved}).texts.size).to.equal(0);
+  });
+
+  for (const [line, message] of [
+    ['import \'./checks\';', 'write \'#solution/checks\' instead'],
+    ['import \'#solution/other\';', 'imports skeleton/other.ts, which the course does not have'],
+    ['import \'#solution/lib/deep\';', 'files in this folder do not count'],
+    ['/*\n<<<<<<< yours\n*/', 'marks of a conflict'],
+  ]) {
+    it(`are refused with: ${message}`, () => {
+      expect(() => chooseFrom({'log.ts': `${line}\n${LOG}`, 'checks.ts': '', 'lib/deep.ts': ''}))
+        .to.throw(message);
+    });
+  }
+
+  it('keep their own comments among the full ones', () => {
+    const own = LOG.replace('/**', '/** Ask your tutor.');
+    expect(withFullComments('log.ts', own)).to.include('Ask your tutor.').and.not.equal(own);
+  });
+});
+
+describe('the news of a course\'s skeleton', () => {
+  const newsOf = (text: string, released = new Map()) =>
+    findSkeletonNews({...choose('1'), ownSkeleton: new Map([['log.ts', text]])}, released)[0];
+  const names = (functions: readonly {name: string}[]) => functions.map(({name}) => name);
+
+  it('count a function as given if its todo cannot be reached', () => {
+    expect(names(newsOf(LOG.replace(TODO, 'return 0;\n$&'))!.given))
+      .to.deep.equal(['RaftLog.lastTerm']);
+  });
+
+  it('name a function that only may reach its todo', () => {
+    const {given, changed} = newsOf(LOG.replace(TODO, 'if (this) return 0;\n$&'))!;
+    expect([given, names(changed)]).to.deep.equal([[], ['RaftLog.lastTerm']]);
+  });
+
+  it('name a later lab\'s function with its lab', () => {
+    expect(newsOf(LOG.replace(/return todo\(7, 'resetTo'.*/, ''))!.given[0])
+      .to.include({name: 'RaftLog.resetTo', lab: 7});
+  });
+
+  it('include a solution in a comment', () => {
+    const solution = readKitFile('reference/commit.ts').replace(/^/gm, '// ');
+    expect(newsOf(LOG + solution)).to.deep.include(
+      {hasNewCode: false, given: [], quoted: ['reference/commit.ts']});
+  });
+
+  it('leave out what students have already', () => {
+    const text = LOG.replace(TODO, 'return 0;');
+    expect(newsOf(text, new Map([['revised/log.ts', Buffer.from(text)]]))).to.equal(undefined);
+  });
+});
