@@ -6,17 +6,20 @@
  * Read next: grades-csv.ts, which has the details; points/settle.ts, which computes the total.
  */
 import {stringify} from 'csv-stringify/sync';
+import {stepGainInWords} from '../../../scenario/step-point-words';
+import {groupedBy} from '../../../system/grouped-by';
 import {counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../model/awaiting-time';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
-import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../model/grade';
+import {
+  exactPoints, gradebookPoints, roundPoints, settledPoints, studentsOf, sumOf,
+} from '../../model/grade';
 import type {Grade, LabGrade, Lateness} from '../../model/grade';
 import {courseMoment} from '../../model/lateness';
 import {plainCell} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
 import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
-import {listStepSentences} from '../step-gains';
 import {labsInWords} from '../remarks';
 import {membersOf} from './match-students';
 
@@ -138,8 +141,9 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
     ...describeMissingLabs(grade),
     ...refusalSentences(grade),
     ...listMissingFileSentences(grade.labs),
-    ...grade.labs.flatMap(listStepSentences),
+    ...grade.labs.flatMap(lab => [...describeStepPoints(lab), ...describeCaps(lab)]),
     ...grade.late.map(describeLateness),
+    ...describeAdjustments(grade),
     ...awaitedTimeSentences(grade),
     ...describeMissingLines(grade),
   ];
@@ -152,6 +156,30 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
   }
   if (override !== undefined) notes.push(`The total is set by an override: ${override.why}`);
   return notes;
+}
+
+/** If the cap takes all step points, its own sentence explains the score. */
+function describeStepPoints({lab, stepGains = []}: LabGrade): readonly string[] {
+  return stepGains.filter(({kept}) => roundPoints(kept) > 0)
+    .map(gain => stepGainInWords(lab, gain));
+}
+
+function describeCaps({lab, capped}: LabGrade): readonly string[] {
+  if (capped === undefined) return [];
+  return (capped.parts ?? [{...capped, part: ''}]).map(({part, points, atMost}) =>
+    `Lab ${lab}${part} can lose data, so the safety cap cut it from ${points} to ` +
+    `${counted(atMost, 'point')}.`);
+}
+
+/** The reasons are left out, because they may be long, or accuse the student of copying. */
+function describeAdjustments({adjustments = []}: Grade): readonly string[] {
+  return [...groupedBy(adjustments, ({lab}) => lab)].sort(([a], [b]) => a - b)
+    .flatMap(([lab, own]) => {
+      const points = exactPoints(sumOf(own, 'points'));
+      if (points === 0) return [];
+      const direction = points > 0 ? 'up' : 'down';
+      return `Staff adjusted lab ${lab} ${direction} by ${counted(Math.abs(points), 'point')}.`;
+    });
 }
 
 function describeLateness({lab, daysLate, hours, points, isTimeUnknown}: Lateness): string {

@@ -204,7 +204,8 @@ describe('a lab on top of a broken one', () => {
       stoodIn: {...PASSED, verdict: 'not written', reason: `not written yet (${section})`},
     }));
     expect(studentPage(gradeOf([cured, ...waiting]), 'kit'))
-      .to.include('2 tests need a function that this page cannot name.');
+      .to.include('2 tests need a function of this lab that is not written yet.')
+      .and.match(/Once the earlier labs pass, <code>npm test \S+<\/code> names it\./);
   });
 
   it('takes only the name of an unwritten function from the student\'s own run', () => {
@@ -274,10 +275,18 @@ describe('the run that shows a mistake which can lose data', () => {
     it(`is a mutant's, and says so, if data is at risk only ${where}`, () => {
       for (const page of bothPages(harmless, test)) {
         expect(page).to.include('from a mutant').and.include('data-recording="eJ');
-        expect(page).to.not.match(/HARMLESS|RISKYRUN/);
+        expect(page).to.not.match(/HARMLESS|RISKYRUN|may pass these calls/);
       }
     });
   }
+
+  it('is a mutant\'s script in lab 1, with the warning that her code may pass it', () => {
+    const {name, mistake} = readExampleRuns(1)[0]!;
+    const hidden = onOwn(mistake, {isHidden: true, broke: [mistake]});
+    const grade = gradeOf([{...PASSED, name}, hidden], {lab: 1, name: 'log'});
+    expect(studentPage(grade, 'kit'))
+      .to.include('from a mutant').and.include('Your code may pass these calls');
+  });
 
   it('is any public run, if no student and no mutant has a better one', () => {
     // Another seed of this test broke a rule that protects data.

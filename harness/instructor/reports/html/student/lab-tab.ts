@@ -7,6 +7,7 @@
  */
 import {checksumOf} from '../../../../submission/checksum';
 import {groupedBy} from '../../../../system/grouped-by';
+import {writeTestCommand} from '../../../../system/test-command';
 import {settledPoints} from '../../../model/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../model/grade';
 import {needsUnwrittenCode} from '../../../points/missing-files';
@@ -126,16 +127,17 @@ function withoutPlace(text: string): string {
 }
 
 /** One missing function keeps many tests waiting, so each is named once. */
-function unwrittenCard({scenarios}: LabGrade, pane: CodePane): Content {
+function unwrittenCard({name, scenarios}: LabGrade, pane: CodePane): Content {
   const waiting = scenarios.filter(needsUnwrittenCode);
   if (waiting.length === 0) return NOTHING;
   // A run on stand-ins has only the test's section in place of the function.
   const testsByFunction =
     groupedBy(waiting, ({reason = ''}) => reason.replace(/^not written yet(: | \(.*)?/, ''));
   const items = [...testsByFunction].map(([place, tests]) => {
-    const missing = brief(place, 300) || 'a function that this page cannot name';
-    return html`<li>${countOf(tests.length, 'test needs', 'tests need')} ${
-      pane.linkPlaces(missing)}.</li>`;
+    const missing = place !== '' ? pane.linkPlaces(brief(place, 300))
+      : html`a function of this lab that is not written yet. Once the earlier labs pass, <code>${
+        writeTestCommand({words: [name]})}</code> names it`;
+    return html`<li>${countOf(tests.length, 'test needs', 'tests need')} ${missing}.</li>`;
   });
   return html`<article class="card"><h3><span class="quiet" aria-hidden="true">○</span> Some code is
 not written yet</h3><ul>${items}</ul></article>`;

@@ -113,8 +113,12 @@ function showExample(example: ExampleRun | undefined, told: ScenarioGrade): Cont
   if (example === undefined) return NOTHING;
   const {lab, title, reason = '', card} = example;
   const why = told.card === undefined && card !== undefined ? whyItMatters(card) : NOTHING;
+  const drawn = drawnExample(example);
+  // A student can type a script's calls, and would take a right answer as proof of a wrong grade.
+  const isScript = drawn.recording === undefined && card?.snippet !== undefined;
+  const caveat = isScript ? ' Your code may pass these calls, and break the rule in others.' : '';
   return html`<p><b>The run below is not from your code.</b> It comes from a mutant, a solution with
-a planted mistake that breaks the same rule.</p>${showFailure(drawnExample(example), 'small')}
+a planted mistake that breaks the same rule.${caveat}</p>${showFailure(drawn, 'small')}
 <p>The mutant fails lab ${lab}'s test “${brief(title, 300)}”. ${markedText(reason)}</p>${why}`;
 }
 

@@ -99,7 +99,10 @@ describe('totals.csv', () => {
     const [kimRow, adaRow] = rowsOf(kim, ada);
     expect(pointsIn(kimRow!)).to.deep.equal(['8.75', '4', '2', '1', '-0.5', '']);
     expect(pointsIn(adaRow!)).to.deep.equal(['10', '', '', '', '0', '-3']);
-    expect(kimRow).to.include({total: '15.25', note: 'Lab 1 was 2 days late, which cost 1 point.'});
+    expect(kimRow).to.include({
+      total: '15.25',
+      note: 'Lab 1 was 2 days late, which cost 1 point. Staff adjusted lab 1 down by 0.25 points.',
+    });
     expect(adaRow).to.include(
       {total: '7', note: 'No mark: design. The total is set by an override: oral check'});
   });
@@ -156,6 +159,22 @@ describe('totals.csv', () => {
     const [ada, kim] = rowsOf(madeGrade('ada'), madeGrade('kim', {excused: [2], pointsMost: 10}));
     expect(kim!.note).to.equal('Excused: lab 2. The total is out of 10.');
     expect(ada!.note).to.equal('');
+  });
+
+  it('names the cap, and leaves out step points of which it has left nothing', () => {
+    const noteOf = (more: object): string =>
+      rowsOf(madeGrade('kim', {labs: [{...madeLab(7, 7), ...more}]}))[0]!.note!;
+    expect(noteOf({capped: {points: 9.53, atMost: 7}, stepGains: [{points: 0.16, kept: 0}]}))
+      .to.equal('Lab 7 can lose data, so the safety cap cut it from 9.53 to 7 points.');
+    expect(noteOf({capped: {points: 9, atMost: 7, parts: [{part: 'b', points: 3, atMost: 1}]}}))
+      .to.equal('Lab 7b can lose data, so the safety cap cut it from 3 to 1 point.');
+  });
+
+  it('has the sum of each lab\'s adjustments, without their reasons', () => {
+    const adjustments = [[2, 0.1], [1, -8], [2, 0.2], [1, 1], [3, 1], [3, -1]]
+      .map(([lab, points]) => ({lab: lab!, points: points!, reason: 'copied from Ada'}));
+    expect(rowsOf(madeGrade('kim', {labs: [madeLab(1, 8)], adjustments}))[0]!.note)
+      .to.equal('Staff adjusted lab 1 down by 7 points. Staff adjusted lab 2 up by 0.3 points.');
   });
 
   it('gives a refused submission no 0', () => {
