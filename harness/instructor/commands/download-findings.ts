@@ -10,7 +10,8 @@ import {definedFields} from '../../host/json';
 import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
-import {kitDigest} from '../grader/kit-digest';
+import {kitDigest, withLabDigests} from '../grader/kit-digest';
+import {digestsIn, hasSameTests} from '../journal/same-tests';
 import {labsWorthPoints} from '../grader/run-line';
 import type {ActLine} from '../journal/acts';
 import {NOT_IN_ROSTER} from '../journal/doubts';
@@ -36,6 +37,7 @@ import {
   IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
 } from '../reports/matters';
 import type {Setup} from './grade-setup';
+import type {DoubtAboutTests} from './run-checks';
 import {nameLabs} from './upload-files';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
@@ -89,14 +91,15 @@ function keepNotes<Grades extends ClassGrades>(
   return hasNotes || mayReplace ? withDoubts(grades, appendDoubt(run, finding)) : grades;
 }
 
-/** @returns the grades with the new finding. */
+/** @returns the grades with the new findings, of which each lab has its own. */
 export function keepDoubtsAboutTests<Grades extends ClassGrades>(
-  run: ResultsPlace & Pick<Setup['run'], 'labs'>, grades: Grades, doubts: readonly string[],
+  run: ResultsPlace, grades: Grades, doubts: readonly DoubtAboutTests[],
 ): Grades {
-  if (doubts.length === 0) return grades;
-  const labs = run.labs.map(({number}) => number);
-  const finding = {kind: 'tests', labs, kitDigest: kitDigest(), doubts} as const;
-  return withDoubts(grades, appendDoubt(run, finding));
+  return doubts.reduce((earlier, {lab, text}) => {
+    const digests = digestsIn(withLabDigests(kitDigest(), [lab]));
+    const finding = {kind: 'tests', labs: [lab], ...digests, doubts: [text]} as const;
+    return withDoubts(earlier, appendDoubt(run, finding));
+  }, grades);
 }
 
 /**
@@ -322,11 +325,16 @@ function findLeftBehind(
     IN_TEXT);
 }
 
-/** The doubts hold for as long as the tests and the kit are the same. */
+/** The doubts hold for as long as their labs' tests and the kit are the same. */
 export function findTestMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
-  return listNewest(grades.journal?.doubts, findings.all())
+  const standing = listNewest(grades.journal?.doubts, findings.all())
     .filter(finding => finding.kind === 'tests')
-    .filter(finding => finding.kitDigest === kitDigest())
+    .filter(finding => {
+      const today = withLabDigests(kitDigest(), finding.labs);
+      return finding.labs.every(lab => hasSameTests(lab, finding, today));
+    });
+  // A grading after a change in another lab finds the same doubt again.
+  return [...new Map(standing.map(finding => [finding.doubts.join(), finding])).values()]
     .map(({labs, doubts}) => ({
       text: `${doubts.join(' ')} Correct the test, and run: course regrade`,
       remedy: IN_TEXT,

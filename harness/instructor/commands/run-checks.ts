@@ -11,6 +11,7 @@ import {gradeClass} from '../grader/grade-class';
 import type {ClassOptions, controlAhead} from '../grader/grade-class';
 import {root} from '../../host/register.js';
 import {listCourseTests} from '../../scenario/course-tests';
+import {groupedBy} from '../../system/grouped-by';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
@@ -25,6 +26,11 @@ export interface CheckOptions {
   readonly controlAhead?: typeof controlAhead;
 }
 
+export interface DoubtAboutTests {
+  readonly lab: number;
+  readonly text: string;
+}
+
 /** These words of a failure are meant for a student. */
 const FOR_STUDENT = ', so it has not judged your code';
 
@@ -37,9 +43,9 @@ type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox'>;
  */
 export async function checkRun(
   run: Run, {anyway = false}: CheckOptions, doubts: readonly string[] = [],
-): Promise<readonly string[]> {
+): Promise<readonly DoubtAboutTests[]> {
   const aboutTests = await doubtsAboutOwnTests(run);
-  const all = [...new Set(doubts), ...aboutTests];
+  const all = [...new Set(doubts), ...aboutTests.map(({text}) => text)];
   if (all.length > 0 && !anyway) {
     throw new WrongUse(`nothing was graded. ${all.join(' ')} If you mean it, add --anyway`);
   }
@@ -52,7 +58,7 @@ export function warn(doubts: readonly string[]): void {
 }
 
 /** Grades the reference on the course's own tests, in the same way as a student. */
-export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> {
+export async function doubtsAboutOwnTests(run: Run): Promise<readonly DoubtAboutTests[]> {
   if (listCourseTests().length === 0) return [];
   const {policy, sandbox} = run;
   const tasks = run.labs.flatMap(lab => tasksOf(lab, policy))
@@ -72,10 +78,13 @@ export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> 
         .find(scenario => scenario.name === name);
       if (test?.verdict === 'passed') return [];
       const reason = test?.reason?.replace(FOR_STUDENT, '') ?? grades[0]?.slips[0];
-      return `The reference solution fails ${name} in your tests/${courseFile} (${reason}).`;
+      const text = `The reference solution fails ${name} in your tests/${courseFile} (${reason}).`;
+      return {lab: lab.number, text};
     });
-    const more = failures.length - 1;
-    return more > 0 ? [`${failures[0]} It fails ${more} more of your tests.`] : failures;
+    return [...groupedBy(failures, ({lab}) => lab)].map(([lab, [first, ...others]]) => {
+      const more = others.length === 0 ? '' : ` It fails ${others.length} more of your tests.`;
+      return {lab, text: first!.text + more};
+    });
   } finally {
     removeFolder(outFolder);
   }

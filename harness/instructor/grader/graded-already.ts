@@ -11,9 +11,8 @@ import {HandIns} from '../journal/hand-ins';
 import {journalsIn} from '../journal/journal';
 import {runDigestOf} from '../model/policy';
 import type {SandboxIdentity} from '../model/sandbox-identity';
-import {kitDigest} from './kit-digest';
 import {keyOf, keysDone} from './known';
-import {labsOfSubmission, policyForWorkers} from './run-line';
+import {digestsOfRun, labsOfSubmission, policyForWorkers} from './run-line';
 import {findDeno} from './sandbox/deno';
 
 /** The sandbox that a run will get is not known yet. */
@@ -35,11 +34,12 @@ export function isGradedAlready(options: ClassOptions): (name: string, taken: Ta
   if (journals.length === 0) return () => false;
   const known = new HandIns();
   for (const file of journals) known.read(file);
-  const by = {kitDigest: kitDigest(), runDigest: runDigestOf(policyForWorkers(options))};
+  const today = digestsOfRun(options);
+  const by = {kitDigest: today.kitDigest, runDigest: runDigestOf(policyForWorkers(options))};
   const standIns = policy.standIns !== false;
   const sandboxes = listPossibleSandboxes(options);
   return (name, {digest}) => {
-    const done = keysDone(known.of(name), {labs: labsOfSubmission(name, options), standIns});
+    const done = keysDone(known.of(name), {labs: labsOfSubmission(name, options), standIns, today});
     return sandboxes.some(sandbox => done.includes(keyOf(digest, {...by, ...sandbox})));
   };
 }

@@ -5,8 +5,10 @@
  */
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
-import type {HandIn} from '../journal/hand-ins';
+import type {Grading, HandIn} from '../journal/hand-ins';
 import type {Stated} from '../journal/journal';
+import {hasSameTests} from '../journal/same-tests';
+import type {KitDigests} from '../journal/same-tests';
 import type {LabFound} from '../model/found';
 import type {Grade} from '../model/grade';
 import {sandboxKey} from '../model/sandbox-identity';
@@ -34,25 +36,38 @@ export interface Asked {
   readonly labs: readonly number[];
   /** Whether what fails is to be judged with earlier labs stood in, too. */
   readonly standIns: boolean;
+  /** With these, an earlier kit's grading counts for each lab whose tests are still the same. */
+  readonly today?: KitDigests;
 }
 
 /** Keys under which all these labs of a submission are graded already. */
 export function keysDone(
-  handIns: readonly HandIn[], {labs, standIns}: Asked,
+  handIns: readonly HandIn[], {labs, standIns, today}: Asked,
 ): readonly string[] {
   const refused = new Set<string>();
   const done = new Map<string, Set<number>>();
   for (const {grading, labs: graded} of handIns) {
     if (grading === undefined || grading.slips.length > 0) continue;
     if (grading.refused !== undefined) refused.add(grading.key);
-    const good = graded.filter(lab => isComplete(lab, standIns));
-    const known = done.get(grading.key) ?? new Set<number>();
-    for (const {lab} of good) known.add(lab);
-    done.set(grading.key, known);
+    done.set(grading.key, done.get(grading.key) ?? new Set());
+    for (const {lab} of graded.filter(found => isComplete(found, standIns))) {
+      const key = today === undefined ? grading.key : keyForToday(grading, lab, today);
+      done.set(key, (done.get(key) ?? new Set<number>()).add(lab));
+    }
   }
   const isDone = ([, known]: readonly [string, ReadonlySet<number>]): boolean =>
     labs.every(lab => known.has(lab));
   return [...refused, ...[...done].filter(isDone).map(([key]) => key)];
+}
+
+/** Returns the key that today's kit would give to this grading of a lab, if it still holds. */
+function keyForToday(grading: Grading, lab: number, today: KitDigests): string {
+  const {key, kitDigest, runDigest, sandbox} = grading;
+  if (kitDigest === today.kitDigest || !hasSameTests(lab, grading, today)) return key;
+  const keyBy = (digest: string): string =>
+    keyOf(digestOfBytes(grading), {...sandbox, kitDigest: digest, runDigest});
+  // The key of a run on one seed does not follow from its line.
+  return keyBy(kitDigest) === key ? keyBy(today.kitDigest) : key;
 }
 
 export function isComplete(lab: LabFound, wantsStandIns: boolean): boolean {

@@ -11,8 +11,11 @@ import type {ClassGrades} from '../points/class-grades';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
 import {labInputsKey} from '../journal/lab-inputs';
+import {hasSameTests} from '../journal/same-tests';
+import type {KitDigests} from '../journal/same-tests';
 import {runDigestOf} from '../model/policy';
 import type {Policy} from '../model/policy';
+import {withLabDigests} from './kit-digest';
 import {isComplete} from './known';
 import {nameList} from '../people/name-list';
 
@@ -33,11 +36,12 @@ export interface Outdated {
 
 export function findOutdated({people, labs}: ClassGrades, today: Today): readonly Outdated[] {
   const outdated = new Map<string, Outdated>();
+  const digests = withLabDigests(today.kitDigest, labs.map(({lab}) => lab));
   for (const {lab} of labs) {
     if (today.labs?.some(({number}) => number === lab) === false) continue;
     for (const {handIns} of people.standings) {
       const ofLab = handIns.filter(({asked, digest}) => asked.includes(lab) && digest !== '');
-      const current = ofLab.filter(handIn => isCurrent(handIn, lab, today));
+      const current = ofLab.filter(handIn => isCurrent(handIn, lab, today.policy, digests));
       // The last line about some files stands for all lines about them.
       for (const handIn of new Map(ofLab.map(line => [line.digest, line])).values()) {
         if (current.some(({digest}) => digest === handIn.digest)) continue;
@@ -68,7 +72,9 @@ export function notesOnOutdated(
     `${remedy}: ${nameList([...new Set(own.map(({handIn}) => handIn.submission))])}`);
 }
 
-function isCurrent({grading, labs}: HandIn, lab: number, {policy, kitDigest}: Today): boolean {
-  return grading?.kitDigest === kitDigest && grading.runDigest === runDigestOf(policy) &&
+function isCurrent(
+  {grading, labs}: HandIn, lab: number, policy: Policy, today: KitDigests,
+): boolean {
+  return grading?.runDigest === runDigestOf(policy) && hasSameTests(lab, grading, today) &&
     labs.some(found => found.lab === lab && isComplete(found, policy.standIns !== false));
 }

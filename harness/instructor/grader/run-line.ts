@@ -11,6 +11,8 @@ import type {Submission} from '../intake/submission';
 import type {HandIns} from '../journal/hand-ins';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {policyLine} from '../journal/last-policy';
+import {digestsIn} from '../journal/same-tests';
+import type {KitDigests} from '../journal/same-tests';
 import {hasSamePolicy} from '../journal/telling-runs';
 import {hasNewWorksheet} from '../journal/worksheets';
 import {runDigestOf, worthOf} from '../model/policy';
@@ -20,7 +22,7 @@ import {isPlatformUpload} from '../reports/formats/feedback-zip';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 import type {ClassOptions} from './grade-class';
-import {kitDigest} from './kit-digest';
+import {kitDigest, withLabDigests} from './kit-digest';
 
 /** Numbers of the labs that are worth points. The others are not graded. */
 export function labsWorthPoints({labs, policy}: ClassOptions): readonly number[] {
@@ -38,11 +40,15 @@ export function policyForWorkers({policy, hasOneSeed}: ClassOptions): Policy {
     : {...policy, seeds: 1, hiddenSeeds: {...policy.hiddenSeeds, count: 0}};
 }
 
+export function digestsOfRun(options: ClassOptions): KitDigests {
+  return withLabDigests(options.kitDigest ?? kitDigest(), labsWorthPoints(options));
+}
+
 export function runLineOf(submissions: readonly Submission[], options: ClassOptions): RunLine {
   const {policy, shard, missing} = options;
   return {
     kind: 'run', schema: 4, at: new Date().toISOString(), kit: kitBuild(),
-    kitDigest: options.kitDigest ?? kitDigest(),
+    ...digestsIn(digestsOfRun(options)),
     ...policyLine(options), runDigest: runDigestOf(policy),
     labs: labsWorthPoints(options), hasOwnExcuses: true,
     ...definedFields({shard}), ...options.isSample === true ? {isSample: true} : {},

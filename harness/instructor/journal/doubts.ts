@@ -5,6 +5,7 @@
  * Read next: commands/download-findings.ts, which writes them and says which still hold.
  */
 import type {ActStamps} from './acts';
+import type {KitDigests} from './same-tests';
 import type {Shard} from './shards';
 
 /** A corrected roster can end the warning that begins with these words. */
@@ -29,10 +30,9 @@ export interface DownloadFinding {
 }
 
 /** The reference has failed some of the course's own tests, and they were used all the same. */
-export interface TestsFinding {
+export interface TestsFinding extends KitDigests {
   readonly kind: 'tests';
   readonly labs: readonly number[];
-  readonly kitDigest: string;
   readonly doubts: readonly string[];
 }
 

@@ -9,6 +9,7 @@ import {cameAgain, cameIn, firstWrittenAt} from './arrivals';
 import {byFirstArrival} from './hand-in-order';
 import {filesOf} from './hand-ins';
 import type {HandIn} from './hand-ins';
+import {hasSameTestsAndSeeds} from './same-tests';
 import {wholeDigest} from './schema-1';
 import type {LabResult, Version} from './versions';
 
@@ -49,10 +50,10 @@ export function gradingThatStands(
   let usable = sound.length > 0 ? sound : all;
   if (isDated) {
     usable.sort((a, b) => a.grading.at.localeCompare(b.grading.at));
-    const {kitDigest, runDigest} = usable.at(-1)?.grading ?? {};
+    const newest = usable.at(-1);
     const compare = byFirstArrival(handIns);
     usable = usable
-      .filter(({grading}) => grading.kitDigest === kitDigest && grading.runDigest === runDigest)
+      .filter(({grading}) => hasSameTestsAndSeeds(lab, grading, newest!.grading))
       .sort((a, b) => compare(a.handIn, b.handIn));
   }
   const last = usable.at(-1);

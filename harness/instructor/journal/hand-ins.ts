@@ -25,15 +25,16 @@ import type {
 } from './journal';
 import {readActLines, readLines} from './journal-lines';
 import type {Place, ReadJournal} from './journal-lines';
+import {digestsIn} from './same-tests';
+import type {KitDigests} from './same-tests';
 import {isSampleRun} from './sample-runs';
 import {wholeDigest} from './schema-1';
 
 /** What grading a submission came to, its labs apart; `slips` are those of its labs, too. */
-export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'> {
+export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'>, KitDigests {
   /** The schema of its line, which says by which rules it counts. */
   readonly schema?: FoundLine['schema'];
   readonly key: string;
-  readonly kitDigest: string;
   readonly runDigest: string;
   readonly place: Place;
   readonly failures?: FailureFile | undefined;
@@ -257,7 +258,7 @@ export class HandIns {
       readonly former: FormerRun | undefined;
     },
   ): HandIn {
-    const {found, key, kitDigest, runDigest, failures} = line;
+    const {found, key, runDigest, failures} = line;
     const isInline = place.lists === undefined;
     const {labs, labFiles, slipCode: _code, ...rest} = found;
     return {
@@ -265,7 +266,7 @@ export class HandIns {
       asked: about.isDated && found.digest !== '' ? about.assignment : labs.map(({lab}) => lab),
       grading: {
         ...rest, slips: [...slipsInTodaysWords(found), ...labs.flatMap(({slips = []}) => slips)],
-        schema: line.schema, key, kitDigest, runDigest, place,
+        schema: line.schema, key, ...digestsIn(line), runDigest, place,
         files: isInline ? this.common.share(found.files) : found.files,
         at: writtenAt(line), failures,
         inlineHash: isInline ? `${text.length} ${crc32(text)}` : undefined,

@@ -17,6 +17,7 @@ import {gradingThatStands, listFormerVersions} from './former-versions';
 import type {Grading, HandIn} from './hand-ins';
 import {filesOf} from './hand-ins';
 import {labInputsKey, ownFilesKey} from './lab-inputs';
+import {hasSameTestsAndSeeds} from './same-tests';
 
 export interface LabResult {
   readonly found: LabFound;
@@ -133,7 +134,6 @@ function findNewerResult(own: LabResult, ofSameCode: readonly LabResult[]): LabR
   const sound = ofSameCode.filter(({found}) => found.slips === undefined);
   const newest = sound.sort((a, b) => a.grading.at.localeCompare(b.grading.at)).at(-1);
   if (newest === undefined || own.found.slips !== undefined) return newest;
-  const {kitDigest, runDigest, at} = newest.grading;
-  const hasSameTests = kitDigest === own.grading.kitDigest && runDigest === own.grading.runDigest;
-  return hasSameTests || at < own.grading.at ? undefined : newest;
+  const hasSameTests = hasSameTestsAndSeeds(own.found.lab, own.grading, newest.grading);
+  return hasSameTests || newest.grading.at < own.grading.at ? undefined : newest;
 }

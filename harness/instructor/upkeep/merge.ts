@@ -14,6 +14,7 @@ import {journalsIn} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {policyLine, policyMergedBy} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
+import {hasSameTests} from '../journal/same-tests';
 import {
   inTime, newestOfEachLab, policyThatStands, runsWithMembers, wholeRuns,
 } from '../journal/telling-runs';
@@ -121,7 +122,7 @@ function compareRuns(one: Part, other: Part): void {
   if (withoutBuild(a.kit) !== withoutBuild(b.kit)) {
     differs(`were graded by kits ${a.kit} and ${b.kit}`);
   }
-  if (a.kitDigest !== b.kitDigest) {
+  if (a.labs.some(lab => b.labs.includes(lab) && !hasSameTests(lab, a, b))) {
     differs(`were graded by kits ${[...new Set([a.kit, b.kit])].join(' and ')} whose code differs`);
   }
   // A merge writes its policy into the line of one shard, and changes nothing of how they ran.
