@@ -21,6 +21,7 @@ export const part: Part = {
     ['harness/instructor/similarity'],
     ['harness/instructor/course-folder'],
     ['harness/instructor/marking'],
+    ['harness/instructor/moodle'],
     ['harness/instructor'],
   ],
   needs: ['tutor', 'diagnosis', 'player'],

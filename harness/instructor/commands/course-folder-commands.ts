@@ -36,6 +36,7 @@ export function addCourseFolderCommands(program: Command): void {
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
   addGradingCommands(course);
+  addMoodleCommands(course);
   addReplayCommand(course);
   addExamCommand(course);
   addMarkingCommands(course);
@@ -75,9 +76,10 @@ function addGradingCommands(course: Command): void {
   const load = (): typeof import('./course-grade') =>
     require('./course-grade') as typeof import('./course-grade');
   addRunOptions(addCourseCommand(course, 'grade'))
-    .description('grade downloaded submissions, and write the reports and the gradebook')
+    .description('grade a lab\'s submissions, and write the reports and the gradebook')
     .argument('<labs>', 'the lab or labs to grade, such as 3 or 1-2')
-    .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
+    .argument('[download]', 'a zip or a folder: the platform\'s download, or one submission ' +
+      '(default: fetch the submissions from the course\'s Moodle)')
     .option('--roster <file>',
       'a CSV file with groups and submission times: file, id, submitted_at')
     .option('--at <time>', 'the time of submission, such as "2026-11-30 18:05"')
@@ -114,6 +116,20 @@ function addGradingCommands(course: Command): void {
     .option('--file-times', FILE_TIMES)
     .action(lazily(() =>
       require('./course-report') as typeof import('./course-report'), 'courseReportCommand'));
+}
+
+function addMoodleCommands(course: Command): void {
+  addCourseCommand(course, 'upload')
+    .description('send a lab\'s grades and feedback pages to the course\'s Moodle')
+    .argument('<lab>', 'the lab')
+    .option('--dry-run', 'only show what would change')
+    .option('--yes', 'do not ask for confirmation')
+    .action(lazily(() =>
+      require('./course-upload') as typeof import('./course-upload'), 'courseUploadCommand'));
+  addCourseCommand(course, 'token')
+    .description('log in to the course\'s Moodle, and print the token for MOODLE_TOKEN')
+    .action(lazily(() =>
+      require('./course-token') as typeof import('./course-token'), 'courseTokenCommand'));
 }
 
 function addRunOptions(command: Command): Command {

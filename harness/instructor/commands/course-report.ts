@@ -83,7 +83,7 @@ function chooseLabs({labs, moodle}: ReportRequest, journal: CourseJournal): read
 }
 
 /** @throws WrongUse */
-function refuseUngraded(labs: readonly number[], grades: ClassGrades): void {
+export function refuseUngraded(labs: readonly number[], grades: ClassGrades): void {
   const graded = grades.labs.map(({lab}) => lab);
   const ungraded = labs.find(lab => !graded.includes(lab));
   if (ungraded === undefined) return;

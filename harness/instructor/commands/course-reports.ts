@@ -41,14 +41,17 @@ import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
 import {findRulesMatters} from './rules-matters';
 import {adviseInCourse, saysUpload} from './upload-advice';
-import {findUploadFiles} from './upload-files';
+import {findDirectUpload, findUploadFiles} from './upload-files';
 
 /** @throws WrongUse */
-export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
+export function reportingOptionsFor(
+  course: CourseFolder, {moodle: worksheet}: Pick<ReportingOptions, 'moodle'> = {},
+): ReportingOptions {
   const canvas = canvasGradebook(course);
-  const {platform = canvas && 'canvas', gradebook} = course.settings;
-  const {formats = platform === 'canvas' || platform === 'moodle' ? ['feedback'] : []} =
-    course.settings;
+  const {moodle, platform = moodle ? 'moodle' : canvas && 'canvas', gradebook} = course.settings;
+  const isByFiles = moodle === undefined || worksheet !== undefined;
+  const needsZip = platform === 'canvas' || platform === 'moodle' && isByFiles;
+  const {formats = needsZip ? ['feedback'] : []} = course.settings;
   const chosen = [...chooseColumns(course)].flatMap(([part, {title}]) =>
     (title === undefined ? [] : [[String(part), title] as const]));
   const columns = [...chosen, ...Object.entries(gradebook?.columns ?? {})]
@@ -254,7 +257,8 @@ export class CourseChange {
     const others = 'Graded by other tests than the rest (run: course regrade)';
     for (const note of naming(others, grades.others)) this.say(note);
     const pairs = pairStudents(this.before, pointsByStudent(grades));
-    const upload = findUploadFiles(outFolder, outShown, latest, listMovedLabs(pairs, grades));
+    const findUpload = this.course.settings.moodle ? findDirectUpload : findUploadFiles;
+    const upload = findUpload(outFolder, outShown, latest, listMovedLabs(pairs, grades));
     if (saysUpload(matters, upload)) this.recordAdvisedLabs(latest);
     const advice = adviseInCourse(matters, upload, outShown);
     const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');

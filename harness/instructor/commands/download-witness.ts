@@ -31,8 +31,9 @@ export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
   if (run.act?.type !== 'grade') return run;
   const members = classListsIn(grades.people.runs).at(-1)?.members ?? [];
   const download = {...foreseeRun(setup, members), atMs: Date.parse(run.act.at)};
+  const hasWorksheet = (files.moodle ?? run.act.worksheet) !== undefined;
   const labs = run.act.labs
-    .filter(lab => files.moodle === undefined && listWorksheets(grades.acts, lab).length === 0);
+    .filter(lab => !hasWorksheet && listWorksheets(grades.acts, lab).length === 0);
   const absences = labs.flatMap(lab => findAbsence(lab, download, grades) ?? []);
   const timedAbsences = labs.flatMap(lab => findTimedAbsence(lab, setup, members, grades) ?? []);
   const act: ActLine = {

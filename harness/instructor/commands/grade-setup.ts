@@ -55,6 +55,7 @@ import {
   namedAs, notesOnLostSettings, notesOnStudents, notesOnTimes, withOwnNames,
 } from '../points/policy-notes';
 import {withWorksheet} from '../reports/formats/moodle-times';
+import type {MoodleWorksheet} from '../reports/formats/report-maker';
 
 /** Such a note says how the download was read, or tells what the reports show anyway. */
 const MERE_INFORMATION =
@@ -109,6 +110,8 @@ export interface CourseSource {
   readonly alone?: Submission;
   /** ISO 8601: the time that --at gives to all submissions. */
   readonly submittedAt?: string | undefined;
+  /** A fetched worksheet gives the same facts as one of --moodle, but is not filled in. */
+  readonly fetchedWorksheet?: MoodleWorksheet | undefined;
 }
 
 export function setUp(
@@ -127,19 +130,21 @@ export function setUp(
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
   const workers = workersAsked(options);
   const reporting = setUpReporting(options);
-  const inGradebooks = studentsListedIn(reporting.files, all.submissions);
+  const files = {...reporting.files, ...definedFields({moodle: course?.fetchedWorksheet})};
+  const inGradebooks = studentsListedIn(files, all.submissions);
   const filter = forgottenIn(options.out, [...classList, ...all.submissions, ...inGradebooks]);
   const download = withoutStaff(filter.filterDownload(all), {classList, staff, inGradebooks});
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);
-  const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
+  const {submissions, notes: ofTimes} = withTimes(known, {files, policy, course});
   const listed = filter.filterList(inGradebooks);
   checkAgainstLists(download, listed, course);
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
   const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
   const grading = gradingAct(course?.shown ?? folder, labs, policy, options);
-  const {act, notes: ofWorksheet} = withDates(grading, reporting, {submissions, policy, filter});
+  const {act, notes: ofWorksheet} =
+    withDates(grading, {...reporting, files}, {submissions, policy, filter});
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
     ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
@@ -212,11 +217,11 @@ export function forgottenIn(
   return new ForgottenFilter(isFolder ? journalsIn(results) : [], known);
 }
 
-function withTimes(known: readonly Submission[], {reporting, policy, course}: {
-  reporting: Reporting; policy: Policy; course: CourseSource | undefined;
+function withTimes(known: readonly Submission[], {files, policy, course}: {
+  files: Reporting['files']; policy: Policy; course: CourseSource | undefined;
 }): Pick<Setup, 'submissions' | 'notes'> {
   const submittedAt = course?.submittedAt;
-  if (submittedAt === undefined) return withWorksheet(known, reporting.files.moodle, policy);
+  if (submittedAt === undefined) return withWorksheet(known, files.moodle, policy);
   const submissions = known.map(({submittedAtByLab: _byLab, ...submission}) =>
     ({...submission, submittedAt, isTimeByRoster: true as const}));
   return {submissions, notes: []};
@@ -274,7 +279,8 @@ function withDates(act: ActLine, {files: {moodle: given}, outFolder}: Reporting,
   const labs = given.lab === undefined ? act.labs : [given.lab];
   const worksheet = recordWorksheet(given, {...use, labs});
   const dated = filter.filterAct({...act, worksheet}) ?? act;
-  const isReplaced = hasReplacedWorksheet(dated, readActLines(journalFile(outFolder)));
+  const isReplaced =
+    given.isFetched !== true && hasReplacedWorksheet(dated, readActLines(journalFile(outFolder)));
   return isReplaced ? {act, notes: [REPLACED_WORKSHEET]} : {act: dated, notes: []};
 }
 

@@ -62,8 +62,24 @@ export function findUploadFiles(
   return {shown: files + adviseOtherWorksheets(grades, worksheetLabs)};
 }
 
+/** A course that names its Moodle needs no file, unless a worksheet has just been filled in. */
+export function findDirectUpload(
+  outFolder: string, outShown: string, grades: ClassGrades, movedLabs: readonly number[],
+): UploadFiles | undefined {
+  if (findGradebook(outFolder) === WORKSHEET_FILE) {
+    return findUploadFiles(outFolder, outShown, grades, movedLabs);
+  }
+  const labs = movedLabs.length > 0
+    ? movedLabs : findAskedLabs(grades.journal?.given, grades.acts) ?? listLatestLabs(grades);
+  if (labs.length === 0) return undefined;
+  return {
+    shown: `with: ${labs.map(lab => `course upload ${lab}`).join(', and ')}`,
+    labs: labs.flatMap(lab => listDecidingLabs(grades, lab)),
+  };
+}
+
 /** A late student's points also depend on the free time that her other labs have taken. */
-function listDecidingLabs({grades, labs, run}: ClassGrades, lab: number): readonly number[] {
+export function listDecidingLabs({grades, labs, run}: ClassGrades, lab: number): readonly number[] {
   const hasFreeTime = lateRuleFrom(run.policy.late).free > 0;
   const lateness = grades
     .filter(({late}) => late.some(own => own.lab === lab))

@@ -16,27 +16,31 @@ export interface LabColumn {
   readonly candidates: readonly string[];
 }
 
+type TitledLab = Pick<Lab, 'number' | 'name' | 'title' | 'points'>;
+
 const LAB_NUMBER = /\blab\s*0?(\d+)(?![\w.]\w|\w)/gi;
 
 /** @param taken titles that course.json has given to something. */
-export function chooseColumn(
-  table: Table, lab: Pick<Lab, 'number' | 'name' | 'title' | 'points'>, taken: readonly string[],
-): LabColumn {
-  const free = listFreeAssignments(table, taken);
+export function chooseColumn(table: Table, lab: TitledLab, taken: readonly string[]): LabColumn {
+  const {chosen, candidates} = chooseByTitle(listFreeAssignments(table, taken), lab);
+  return {title: chosen?.title, candidates: candidates.map(({title}) => title)};
+}
+
+/** Moodle's assignments are chosen by this rule too. */
+export function chooseByTitle<One extends Pick<Assignment, 'name' | 'pointsPossible'>>(
+  free: readonly One[], lab: TitledLab,
+): {readonly chosen: One | undefined; readonly candidates: readonly One[]} {
   const numbered = free.filter(({name}) => labsNamedIn(name).includes(lab.number));
   const [first] = numbered;
   const ownWords = wordsIn(`raft the lab ${lab.number} ${lab.name} ${lab.title}`);
   const otherWords = wordsIn(first?.name ?? '').filter(word => !ownWords.includes(word));
   // "Lab 1 reading quiz" may stand beside the real column, which is called "Raft log".
-  const isRival = ({name, pointsPossible}: Assignment): boolean =>
+  const isRival = ({name, pointsPossible}: One): boolean =>
     labsNamedIn(name).length === 0 &&
     (wordsIn(name).includes(lab.name) || pointsPossible === lab.points);
   const candidates = [...numbered, ...otherWords.length === 0 ? [] : free.filter(isRival)];
   const mayNameTwoLabs = otherWords.some(word => /^\d\d?$/.test(word));
-  return {
-    title: candidates.length === 1 && !mayNameTwoLabs ? first?.title : undefined,
-    candidates: candidates.map(({title}) => title),
-  };
+  return {chosen: candidates.length === 1 && !mayNameTwoLabs ? first : undefined, candidates};
 }
 
 /** A column of the course takes the assignment of the same title, unless that is just "Lab 1". */

@@ -37,6 +37,11 @@ export interface CourseSettings {
     readonly file?: string;
     readonly columns?: Readonly<Record<string, string>>;
   };
+  /** The address of the course's page in Moodle, and the titles or addresses of assignments. */
+  readonly moodle?: {
+    readonly course: string;
+    readonly assignments?: Readonly<Record<string, string>>;
+  };
   /** Options of the students' copy. */
   readonly handout?: {
     readonly comments?: 'brief' | 'full';

@@ -12,6 +12,20 @@ import type {ActLine, ActStamps, StudentReference} from './acts';
 import {Journal, lockResults} from './journal';
 import {parseLine, wholeLinesIn} from './journal-lines';
 
+/** A grade for an assignment in Moodle. One that was taken back has neither points nor a page. */
+export interface SentGrade {
+  /** Moodle's ids. */
+  readonly assignment: number;
+  readonly user: number;
+  readonly points?: number;
+  /** The digest of her feedback page. */
+  readonly page?: string;
+  /** True once it was read back. Without this, it was about to be sent. */
+  readonly isRead?: true;
+  /** Moodle's time of the save, for an unreleased grade. Any later save changes that time. */
+  readonly savedSeconds?: number;
+}
+
 /** All that one write has newly given to a student. */
 export interface GivenEntry {
   /** It has several members only if the kit cannot tell which of them a platform's row is. */
@@ -20,6 +34,7 @@ export interface GivenEntry {
   readonly marks?: readonly string[];
   /** The keys of her row in moodle.csv. */
   readonly imported?: Pick<Student, 'email' | 'id'>;
+  readonly sent?: SentGrade;
 }
 
 /** A lab's column of canvas.csv, as it was when the kit said "Upload". */

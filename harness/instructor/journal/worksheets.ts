@@ -12,6 +12,9 @@ import type {ActLine, StudentReference} from './acts';
 export const REPLACED_WORKSHEET = 'These dates were ignored, because a later worksheet has ' +
   'replaced them. To return to them, find that one in the history, and undo it';
 
+/** A grading has this source if the kit has fetched its download and its worksheet. */
+export const FETCHED_SOURCE = 'Moodle';
+
 /** One row of a worksheet. All times are in ISO 8601. */
 export interface WorksheetEntry {
   readonly who: StudentReference;

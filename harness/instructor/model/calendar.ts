@@ -90,6 +90,11 @@ export function momentWith(utcMs: number, offset: number): string {
   return `${local}${offsetText(offset)}`;
 }
 
+/** Writes a moment with the offset that the zone had then. The default is UTC. */
+export function momentIn(utcMs: number, timeZone: string | undefined): string {
+  return momentWith(utcMs, offsetMs(utcMs, timeZone) / MINUTE_MS);
+}
+
 /** '+01:00'. */
 export function offsetText(offset: number): string {
   const minutes = Math.abs(offset);

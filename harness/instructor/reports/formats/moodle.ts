@@ -127,7 +127,7 @@ function fillCells(
 }
 
 /** Without names, the members of a group in an earlier lab would claim the group's rows too. */
-function listCandidates(
+export function listCandidates(
   grades: readonly Grade[], table: Table, {lab}: GradePart,
 ): readonly Grade[] {
   if (lab === undefined) return grades;

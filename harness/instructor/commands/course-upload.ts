@@ -1,0 +1,188 @@
+/**
+ * `flotilla course upload`: sends a lab's grades and pages to Moodle, and reads them back.
+ *
+ * Promises: it sends nothing while an item can change a grade, and nothing that it has not shown.
+ * Read next: moodle/upload.ts; upload-advice.ts.
+ */
+import {leave, print} from '../../cli/leave';
+import {takeMoodleToken} from '../../system/moodle-token';
+import {progress} from '../../system/progress';
+import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {CourseJournal} from '../course-folder/course-journal';
+import {labNamesIn} from '../handout/choice';
+import {studentsOf} from '../model/grade';
+import {oneLine} from '../model/plain-text';
+import {worthOf} from '../model/policy';
+import {findAssignment, findObstacle} from '../moodle/assignment';
+import {describeParticipant} from '../moodle/participants';
+import {connect} from '../moodle/site';
+import {hasOtherPoints, LabUpload} from '../moodle/upload';
+import type {Comparison, Row} from '../moodle/upload';
+import type {ClassGrades} from '../points/class-grades';
+import {studentPage} from '../reports/html/html-report';
+import {countDoubts, describeMatter, listDoubts} from '../reports/matters';
+import {areReportsBehind} from '../reports/report-stamp';
+import {retryWhileInUse} from '../reports/reports-lock';
+import {refuseUngraded, reportCourse} from './course-report';
+import {findAllMatters, reportedCourse} from './course-reports';
+import {labsAsked} from './grade-options';
+import {isConfirmed} from './run-checks';
+import {listDecidingLabs} from './upload-files';
+
+interface UploadOptions extends CourseOption {
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
+
+export interface UploadRequest extends UploadOptions {
+  readonly lab: string;
+  readonly token: string;
+  /** It is absent without a terminal. */
+  readonly ask?: ((question: string) => Promise<boolean>) | undefined;
+}
+
+const HAS_CHANGED = 'has changed meanwhile, so nothing was sent: run this command again';
+/** A fault of these files changes no grade that is sent directly. */
+const OF_FILES = /^moodle(?:-worksheet)?\.csv/;
+
+export async function courseUploadCommand(lab: string, options: UploadOptions): Promise<void> {
+  const ask = process.stdin.isTTY && process.stdout.isTTY ? isConfirmed : undefined;
+  const request = {...options, lab, token: takeMoodleToken(), ask};
+  await leave(await uploadCourse(openCourse(options), request));
+}
+
+/** Returns the exit code: 1 if a grade in Moodle still differs. @throws WrongUse */
+export async function uploadCourse(course: CourseFolder, request: UploadRequest): Promise<number> {
+  const {upload, journal, grades, lab, title} = await prepareUpload(course, request);
+  const {dryRun = false, yes = false, ask} = request;
+  const doubts = listDoubts(findAllMatters(course, grades), listDecidingLabs(grades, lab))
+    .filter(({text}) => !OF_FILES.test(text));
+  print(...doubts.map(describeMatter));
+  const withheld = `${countDoubts(doubts)}, so nothing is sent. Settle that first`;
+  if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
+  let comparison = await upload.compare();
+  const due = comparison.rows.filter(isDue);
+  print(`Lab ${lab} goes to ${title} in Moodle.`, ...describeComparison(comparison));
+  if (dryRun) {
+    print(`${countChanges(due)}. This was a dry run${doubts.length > 0 ? `. ${withheld}` : ''}.`);
+    return 0;
+  }
+  if (due.length > 0 && !yes) {
+    if (ask === undefined) throw new WrongUse(`${countChanges(due)}. To send that, add --yes`);
+    if (!await ask(`${countChanges(due)}. Send?`)) {
+      print('Nothing was sent.');
+      return 0;
+    }
+    // The question may have waited for long, while a tutor marked on.
+    comparison = await upload.compare();
+    if (listChanges(comparison.rows.filter(isDue)) !== listChanges(due)) {
+      throw new WrongUse(`Moodle ${HAS_CHANGED}`);
+    }
+  } else if (due.length > 0) print(`${countChanges(due)}.`);
+  if (course.isOutdated() || journal.currentGrades().acts.length !== grades.acts.length) {
+    throw new WrongUse(`the course ${HAS_CHANGED}`);
+  }
+  const lost = await upload.send(comparison.rows,
+    count => progress.show(`Sent ${count} of ${due.length}`));
+  return tellOutcome(comparison, lost, lab);
+}
+
+/** @throws WrongUse */
+async function prepareUpload(course: CourseFolder, request: UploadRequest): Promise<{
+  upload: LabUpload; journal: CourseJournal; grades: ClassGrades; lab: number; title: string;
+}> {
+  const [lab, ...others] = labsAsked(labNamesIn(request.lab));
+  if (lab === undefined || others.length > 0) throw new WrongUse('upload one lab at a time');
+  const site = connect(course.settings.moodle?.course, request.token);
+  const journal = new CourseJournal(course);
+  refuseUngraded([lab.number], journal.currentGrades());
+  progress.show('Reading Moodle');
+  const assignment = await findAssignment(site, course, [lab]);
+  const obstacle = findObstacle(assignment, lab.number, worthOf(course.policy, lab));
+  if (obstacle !== undefined) throw new WrongUse(obstacle);
+  const isBehind = journal.hasUnrecordedEdits() ||
+    areReportsBehind(course.resultsFolder, journal.recordedGrades());
+  if (isBehind && request.dryRun !== true) reportCourse(course);
+  const grades = journal.currentGrades();
+  const context = {course: reportedCourse(course)};
+  const upload = new LabUpload(assignment, {
+    grades, lab: lab.number,
+    makePage: grade => Buffer.from(studentPage(grades.whole(grade), grades.run.kit, context)),
+    record: lines => retryWhileInUse(() => journal.recordGiven(lines)),
+  });
+  return {upload, journal, grades, lab: lab.number, title: assignment.shown};
+}
+
+function isDue({step}: Row): boolean {
+  return step.kind === 'send';
+}
+
+function listChanges(rows: readonly Row[]): string {
+  return rows.map(describeChange).join('\n');
+}
+
+function nameOf({participant}: Pick<Row, 'participant'>): string {
+  return oneLine(describeParticipant(participant));
+}
+
+function showPoints(points: number | undefined): string {
+  return Number.isNaN(points) ? 'a hidden grade' : String(points ?? 'no grade');
+}
+
+function describeChange(row: Row): string {
+  const {holding, wanted: {points}} = row;
+  const ofPage = points === undefined ? 'the page is removed' : `${points}, with a new page`;
+  return `  ${nameOf(row)}: ${
+    hasOtherPoints(row) ? `${showPoints(holding.points)} -> ${showPoints(points)}` : ofPage}`;
+}
+
+function describeDifference(row: Row): string {
+  return `  ${nameOf(row)}: ${showPoints(row.holding.points)} in Moodle, ${
+    showPoints(row.wanted.points)} here`;
+}
+
+function describeComparison({rows, unlisted, departed}: Comparison): readonly string[] {
+  const left = [
+    ...rows.flatMap(row =>
+      (row.step.kind === 'left alone' ? `${describeDifference(row)}, but ${row.step.reason}` : [])),
+    ...unlisted.map(grade => `  ${oneLine(studentsOf(grade)[0]?.name ?? grade.submission)}: ` +
+      'has points here, but Moodle does not list this student, who may be suspended'),
+    ...departed.map(participant =>
+      `  ${nameOf({participant})}: has a grade from the kit, but is no longer in students.csv`),
+  ];
+  return [
+    ...rows.filter(isDue).map(describeChange), ...left.length === 0 ? [] : ['Left alone:', ...left],
+  ];
+}
+
+/** Moodle notifies of every save, even with "Notify students" off, unless it is unreleased. */
+function countChanges(due: readonly Row[]): string {
+  const notifiedCount = due.filter(({holding}) => holding.unreleased === undefined).length;
+  return `That changes the grade or page of ${counted(due.length, 'student')}, and Moodle ` +
+    `notifies ${notifiedCount}`;
+}
+
+function tellOutcome({rows, unlisted}: Comparison, lost: readonly Row[], lab: number): number {
+  const dueCount = rows.filter(isDue).length;
+  const left = rows.filter(({step}) => step.kind === 'left alone');
+  const differingCount = lost.length + unlisted.length + left.filter(hasOtherPoints).length;
+  const graded = rows.filter(row => row.points !== undefined && !left.includes(row));
+  const unreleasedCount = graded.filter(({holding}) => holding.unreleased !== undefined).length;
+  const hiddenCount = graded.filter(({holding}) => holding.isHidden).length;
+  if (lost.length > 0) print('Sent, but Moodle does not show it:');
+  print(...lost.map(row =>
+    describeDifference(row) + (hasOtherPoints(row) ? '' : ', but the page differs')));
+  if (unreleasedCount > 0) {
+    print(`Students see ${counted(unreleasedCount, 'grade')} only once you change their marking ` +
+      'state to "Released".');
+  }
+  if (hiddenCount > 0) print(`The gradebook hides ${counted(hiddenCount, 'grade')} from students.`);
+  const sent = dueCount === 0 ? 'Nothing was sent.'
+    : `Sent and read back: ${dueCount - lost.length} of ${dueCount}.`;
+  print(`${sent} ${differingCount === 0 ? `Moodle has lab ${lab} as totals.csv has it.`
+    : `Moodle differs from totals.csv for ${counted(differingCount, 'student')}.`}`);
+  return differingCount === 0 ? 0 : 1;
+}

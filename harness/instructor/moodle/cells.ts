@@ -1,0 +1,93 @@
+/**
+ * Finds each participant's grade in the course, and the points and the page that she should have.
+ *
+ * Promises: students are matched, and cells decided, as for Moodle's worksheet. A grade that is
+ * held back or still in doubt has no cell.
+ * Read next: upload.ts; reports/formats/match-students.ts; reports/formats/cells.ts.
+ */
+import {listWorksheets} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
+import type {Grade} from '../model/grade';
+import type {ClassGrades} from '../points/class-grades';
+import {findMoodleEntries} from '../points/moodle-dates';
+import {decideCell} from '../reports/formats/cells';
+import {readGradebook} from '../reports/formats/gradebook-table';
+import {matchStudents, surePoints} from '../reports/formats/match-students';
+import {listCandidates} from '../reports/formats/moodle';
+import {moodleRows, rowsOfDownload, WORKSHEET} from '../reports/formats/moodle-rows';
+import {isWaitingSender} from '../reports/senders';
+import type {Assignment} from './assignment';
+import {hasWork, readDueSeconds} from './participants';
+import type {Participant} from './participants';
+import {writeWorksheet} from './worksheet';
+
+export interface Cell {
+  readonly participant: Participant;
+  readonly grade: Grade;
+  /** It is undefined if the cell should be empty. */
+  readonly points: number | undefined;
+  /** True if only her name agrees with the class list. */
+  readonly mayBeNamesake: boolean;
+}
+
+export interface Cells {
+  readonly cells: readonly Cell[];
+  /** Moodle lists these, but the course has no grade for them. */
+  readonly strangers: readonly Participant[];
+  /** These have points in the lab, but Moodle does not list them. */
+  readonly unlisted: readonly Grade[];
+}
+
+const MINUTE_MS = 60_000;
+const OWN_MARK = {exported: 'own mark', mayHaveNewerMark: false} as const;
+
+export function findCells(
+  participants: readonly Participant[], {grades}: ClassGrades, lab: number,
+): Cells {
+  const table = readGradebook(writeWorksheet(participants), WORKSHEET);
+  const rows = moodleRows(table);
+  const candidates = listCandidates(grades, table, {lab});
+  const matched = matchStudents(candidates, rows, name => rowsOfDownload(rows, name));
+  const cells = participants.flatMap((participant, row) => {
+    const grade = matched.grades.get(row);
+    const decision = decideCell({grade, part: {lab}}, OWN_MARK, {canExcuse: false, canClear: true});
+    if (grade === undefined || decision.kind === 'left alone') return [];
+    const points = decision.kind === 'points' ? decision.points : undefined;
+    const mayBeNamesake = matched.doubtful?.some(item => item.submission === grade.submission);
+    return {participant, grade, points, mayBeNamesake: mayBeNamesake === true};
+  });
+  const listed = new Set(matched.grades.values());
+  return {
+    cells, strangers: participants.filter((_, row) => !matched.grades.has(row)),
+    unlisted: candidates.filter(grade =>
+      !listed.has(grade) && !isWaitingSender(grade) && surePoints(grade, {lab}) !== undefined),
+  };
+}
+
+/** The search names a change in Moodle since the last grading that can move her points. */
+export function makeNewsSearch(
+  assignment: Assignment, grades: ClassGrades, lab: number,
+): (cell: Cell) => Promise<string | undefined> {
+  const entries = findMoodleEntries(grades.acts, grades.people, lab);
+  const usualDate = listWorksheets(grades.acts, lab).at(-1)?.commonestDates.at(-1);
+  return async ({participant, grade}) => {
+    const entry = grades.peopleOf(grade).map(person => entries.get(person)).find(Boolean);
+    const isMissed = grade.missed?.includes(lab) === true;
+    const {submission, extensionSeconds} = participant;
+    const seenMs = entry === undefined && !isMissed ? Infinity : findSeenMs(entry);
+    if (hasWork(submission) && submission.timemodified * 1000 > seenMs) return 'a newer submission';
+    const knownDate = entry?.dueAt ?? usualDate;
+    const isLate = isMissed || grade.late.some(late => late.lab === lab);
+    if (!isLate || knownDate === undefined) return undefined;
+    const dueSeconds =
+      Math.max(extensionSeconds, await readDueSeconds(assignment, participant) ?? 0);
+    return dueSeconds * 1000 >= Date.parse(knownDate) + MINUTE_MS ? 'a later due date' : undefined;
+  };
+}
+
+/** A downloaded worksheet leaves out the seconds. */
+function findSeenMs(entry: WorksheetEntry | undefined): number {
+  if (entry?.submittedAt === undefined) return -Infinity;
+  const ms = Date.parse(entry.submittedAt);
+  return ms % MINUTE_MS === 0 ? ms + MINUTE_MS - 1 : ms;
+}

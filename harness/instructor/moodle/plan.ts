@@ -1,0 +1,73 @@
+/**
+ * Decides what an upload does for one student, from the course, the journal and Moodle's holding.
+ *
+ * Promises: pure. It replaces only a mark and a page that the kit has put there.
+ * Read next: holdings.ts; sent-grades.ts; reports/formats/cells.ts, which decides for files.
+ */
+import type {SentGrade} from '../journal/given';
+import {oneLine} from '../model/plain-text';
+import {PAGE_NAME} from './holdings';
+import type {Holding} from './holdings';
+
+/** A grade that was taken back has neither field. */
+export type Wanted = Pick<SentGrade, 'points' | 'page'>;
+
+/** All that the kit may have put into a student's cell. */
+export interface OwnHistory {
+  /** The last grade that was read back, if any, and then those that a killed run was sending. */
+  readonly sent: readonly SentGrade[];
+  /** The points that worksheets have had since. Their pages came in feedback.zip. */
+  readonly worksheetPoints: readonly number[];
+}
+
+export type Step =
+  | {readonly kind: 'same' | 'send'}
+  | {readonly kind: 'left alone'; readonly reason: string};
+
+export function planStep(wanted: Wanted, holding: Holding, history: OwnHistory): Step {
+  const {points, frozen, otherFiles, unreleased} = holding;
+  if (frozen !== undefined) return leaveAlone(`the grade is ${frozen} in Moodle's gradebook`);
+  if (isHeld(wanted, holding, history)) return {kind: 'same'};
+  const ownPoints = [...history.sent.map(sent => sent.points), ...history.worksheetPoints];
+  const isOwn = points === undefined || [wanted.points, ...ownPoints].some(isEqualTo(points));
+  if (!isOwn && !Number.isNaN(points)) return leaveAlone('somebody else has set this mark');
+  if (unreleased !== undefined) {
+    const isUntouched = [0, history.sent[0]?.savedSeconds].includes(unreleased.savedSeconds);
+    return isOwn && isUntouched ? {kind: 'send'}
+      : leaveAlone('Moodle hides what staff may have saved there, until you release the grade');
+  }
+  const files = [...otherFiles, ...hasOwnPage(wanted, holding, history) ? [] : [PAGE_NAME]];
+  if (files.length === 0) return {kind: 'send'};
+  return leaveAlone(`a save would delete somebody else's file: ${oneLine(files.join(', '))}`);
+}
+
+export function leaveAlone(reason: string): Step {
+  return {kind: 'left alone', reason};
+}
+
+/** True if Moodle has the wanted grade and page, as far as it shows them. */
+export function isHeld(wanted: Wanted, holding: Holding, {sent}: OwnHistory): boolean {
+  const {points, page, unreleased} = holding;
+  if (unreleased === undefined) return isEqualTo(points)(wanted.points) && page === wanted.page;
+  const last = sent.at(-1);
+  const isSaved = last?.isRead === true || Number.isNaN(points) ||
+    unreleased.savedSeconds !== (sent[0]?.savedSeconds ?? 0);
+  // One request saves both, so the page has arrived if its grade has.
+  const known = isSaved ? last : sent.find(({isRead}) => isRead);
+  const knownPoints = Number.isNaN(points) ? known?.points ?? NaN : points;
+  return isEqualTo(knownPoints)(wanted.points) && known?.page === wanted.page;
+}
+
+function hasOwnPage(wanted: Wanted, holding: Holding, history: OwnHistory): boolean {
+  const {page, isOfEarlierAttempt, isKitsPage} = holding;
+  // A save goes to the newest attempt, and leaves the files of earlier ones.
+  if (page === undefined || isOfEarlierAttempt) return true;
+  if (isKitsPage && history.worksheetPoints.length > 0) return true;
+  return [wanted, ...history.sent].some(own => own.page === page);
+}
+
+/** Moodle keeps five decimals. */
+export function isEqualTo(points: number | undefined): (other: number | undefined) => boolean {
+  return other => (points === undefined || other === undefined
+    ? points === other : Math.abs(points - other) < 1e-5);
+}

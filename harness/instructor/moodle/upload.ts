@@ -1,0 +1,142 @@
+/**
+ * Brings one assignment in line with a lab's grades: it compares, sends, and reads back.
+ *
+ * Promises: the journal has each grade before Moodle does, so a repeat finishes a killed run. A
+ * save keeps the comment and the workflow state, and is for one student, even in a group.
+ * Read next: cells.ts; plan.ts; commands/course-upload.ts.
+ */
+import {definedFields} from '../../host/json';
+import type {GivenLine} from '../journal/given';
+import type {Grade} from '../model/grade';
+import type {ClassGrades} from '../points/class-grades';
+import type {Assignment} from './assignment';
+import {findCells, makeNewsSearch} from './cells';
+import type {Cell} from './cells';
+import {digestPage, PAGE_NAME, readHoldings} from './holdings';
+import type {Holding} from './holdings';
+import {listParticipants} from './participants';
+import type {Participant} from './participants';
+import {isEqualTo, isHeld, leaveAlone, planStep} from './plan';
+import type {Step, Wanted} from './plan';
+import {SentGrades} from './sent-grades';
+import type {Recorded} from './sent-grades';
+import {mapRequests} from './site';
+
+export interface Row extends Cell {
+  readonly wanted: Wanted;
+  readonly holding: Holding;
+  readonly step: Step;
+}
+
+export interface Comparison {
+  readonly rows: readonly Row[];
+  /** These have points in the lab, but Moodle does not list them. */
+  readonly unlisted: readonly Grade[];
+  /** The kit has sent these a grade, but they have left the course's class. */
+  readonly departed: readonly Participant[];
+}
+
+export interface UploadSource {
+  readonly grades: ClassGrades;
+  readonly lab: number;
+  makePage(grade: Grade): Uint8Array;
+  record(lines: readonly GivenLine[]): void;
+}
+
+const NO_GRADE = -1;
+const NEWEST_ATTEMPT = -1;
+const HTML_FORMAT = 1;
+
+/** All methods throw WrongUse. */
+export class LabUpload {
+  private readonly sent: SentGrades;
+
+  constructor(private readonly assignment: Assignment, private readonly source: UploadSource) {
+    const {grades, lab, record} = source;
+    this.sent = new SentGrades(grades, {assignment: assignment.id, lab}, record);
+  }
+
+  /** It changes nothing. */
+  async compare(): Promise<Comparison> {
+    const {assignment, source: {grades, lab, makePage}} = this;
+    const {cells, strangers, unlisted} = findCells(await listParticipants(assignment), grades, lab);
+    const holdings = await readHoldings(assignment, cells.map(({participant}) => participant));
+    const findNews = makeNewsSearch(assignment, grades, lab);
+    const rows = await mapRequests([...cells.entries()], async ([position, cell]) => {
+      const {participant, grade, points} = cell;
+      const holding = holdings[position]!;
+      const wanted = points === undefined ? {} : {points, page: digestPage(makePage(grade))};
+      const step = planStep(wanted, holding, this.sent.findHistory(participant));
+      const reason = this.findDoubt(cell, await findNews(cell));
+      return {...cell, wanted, holding, step: reason === undefined ? step : leaveAlone(reason)};
+    });
+    const departed =
+      strangers.filter(one => this.sent.findHistory(one).sent.at(-1)?.points !== undefined);
+    return {rows, unlisted, departed};
+  }
+
+  /** Returns the rows that were sent and did not arrive, with what Moodle holds now. */
+  async send(rows: readonly Row[], onSaved: (count: number) => void): Promise<readonly Row[]> {
+    const due = rows.filter(({step}) => step.kind === 'send');
+    this.sent.add(due.map(({participant, grade, wanted}) => ({participant, grade, ...wanted})));
+    let count = 0;
+    await mapRequests(due, async row => {
+      await this.sendRow(row);
+      onSaved(++count);
+    });
+    const holdings = await readHoldings(this.assignment, due.map(({participant}) => participant));
+    const read = due.map((row, position) => ({...row, holding: holdings[position]!}));
+    const lost = read.filter(({participant, wanted, holding}) =>
+      !isHeld(wanted, holding, this.sent.findHistory(participant)));
+    const found = rows.filter(row => row.step.kind === 'same' && this.isUnrecorded(row));
+    this.sent.add([...found, ...read.filter(row => !lost.includes(row))].map(recordAsRead));
+    return lost;
+  }
+
+  private findDoubt({points = 0, mayBeNamesake}: Cell, news?: string): string | undefined {
+    if (news !== undefined) return `Moodle has ${news}, so run: course grade ${this.source.lab}`;
+    if (mayBeNamesake) return 'the class list has this name with another id or e-mail';
+    return points > this.assignment.grade ? 'Moodle takes no points above its maximum' : undefined;
+  }
+
+  /** A killed run or another clone may have sent it. An unreleased page cannot be checked. */
+  private isUnrecorded({participant, wanted, holding}: Row): boolean {
+    const last = this.sent.findHistory(participant).sent.at(-1);
+    if (holding.unreleased !== undefined) return false;
+    if (last === undefined) return wanted.points !== undefined;
+    return last.isRead !== true || last.points !== wanted.points || last.page !== wanted.page;
+  }
+
+  private async sendRow(row: Row): Promise<void> {
+    const {site} = this.assignment;
+    const {grade, points, holding} = row;
+    const area = points === undefined
+      ? (await site.call('core_files_get_unused_draft_itemid')).itemid
+      : await site.upload(PAGE_NAME, this.source.makePage(grade));
+    if (points === undefined && holding.isOfEarlierAttempt) {
+      // Moodle ignores the clearing of an attempt that has no grade, and keeps the gradebook's.
+      await this.save(row, holding.points!, area);
+    }
+    await this.save(row, points ?? NO_GRADE, area);
+  }
+
+  private async save({participant, holding}: Row, points: number, area: number): Promise<void> {
+    const {text = '', format = HTML_FORMAT} = holding.comment ?? {};
+    await this.assignment.site.call('mod_assign_save_grade', {
+      assignmentid: this.assignment.id, userid: participant.userId, grade: points,
+      attemptnumber: NEWEST_ATTEMPT, addattempt: 0, applytoall: 0,
+      workflowstate: participant.workflowState, 'plugindata[files_filemanager]': area,
+      'plugindata[assignfeedbackcomments_editor][text]': text,
+      'plugindata[assignfeedbackcomments_editor][format]': format,
+    });
+  }
+}
+
+function recordAsRead({participant, grade, wanted, holding}: Row): Recorded {
+  const savedSeconds = holding.unreleased?.savedSeconds;
+  return {participant, grade, ...wanted, isRead: true, ...definedFields({savedSeconds})};
+}
+
+export function hasOtherPoints({wanted, holding}: Row): boolean {
+  return !isEqualTo(holding.points)(wanted.points);
+}
