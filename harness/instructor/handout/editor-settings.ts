@@ -1,5 +1,5 @@
 /**
- * The settings of the editor, the type checker and mocha in a students' copy.
+ * The settings of the editor, Prettier, the type checker and mocha in a students' copy.
  *
  * Search and the file picker show what students read. The rest of the harness stays in the file
  * tree, and a link in a stack trace still opens it.
@@ -90,6 +90,9 @@ function forbiddenImports(): string {
   ];
   return `^(?!(${allowed.join('|')})$)`;
 }
+
+/** Prettier's guide says to run `prettier --write .`, which would rewrite every given file. */
+export const PRETTIER_IGNORE = '# Format only your own code.\n/*\n!/skeleton/\n';
 
 /** The project of the tests and the harness, which need the kit's own options. */
 export const TEST_TYPE_SETTINGS = {
