@@ -36,7 +36,8 @@ function dependencies() {
 
 /** @param {string} folder */
 function readPackage(folder) {
-  return JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
+  // Trimming removes a byte order mark, which npm accepts too.
+  return JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8').trimStart());
 }
 
 module.exports = {refuseMissingPackages, warnOfOtherVersions};

@@ -54,5 +54,5 @@ function sourceFiles(): readonly KitPath[] {
 }
 
 function readPackage(): KitPackage {
-  return JSON.parse(readKitFile('package.json')) as KitPackage;
+  return JSON.parse(readKitFile('package.json').trimStart()) as KitPackage;
 }

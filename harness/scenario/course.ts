@@ -67,7 +67,7 @@ export interface CopySettings {
 
 /** package.json does not change while a process runs. */
 export const copySettings = computedOnce((): CopySettings => {
-  const text = fileSystem.readText(path.join(root, 'package.json'));
+  const text = fileSystem.readText(path.join(root, 'package.json')).trimStart();
   return (JSON.parse(text) as {readonly flotilla?: CopySettings}).flotilla ?? {};
 });
 
