@@ -97,6 +97,8 @@ async function runAhead(
   for (const test of tests.filter(testsOneFunctionOrObject)) {
     const result = await run(test);
     if (result !== undefined) definitionsByResult.set(result, test);
+    // Even few turns of a loop may be slow, so the explanation waits for no more of them.
+    else if ([...definitionsByResult.values()].includes(failed)) break;
   }
   return definitionsByResult;
 }

@@ -2,8 +2,7 @@
  * Gives each scenario its result when its turn comes, under mocha or on the site.
  *
  * Promises: a scenario gets at most one result. One that has run early only waits for its turn.
- * After a costly loop, each test gets only a first try. That may leave it out, but changes no
- * verdict.
+ * After a costly loop, each test gets only a first try. That may leave it out, but never fails it.
  * Read next: first-news.ts; scenario/first-tries.ts; run-explainer.ts; slow-failures.ts;
  * mocha-tests.ts.
  */
@@ -14,7 +13,7 @@ import {output} from '../report/output';
 import type {NotRun} from '../report/report-ending';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {tryWithFewTurns} from '../scenario/first-tries';
+import {tryAfterLoop, tryWithFewTurns} from '../scenario/first-tries';
 import {
   endedInCostlyLoop, endedInCountedLoop, endedInLoop, waitedForLoop,
 } from '../scenario/loops';
@@ -24,9 +23,6 @@ import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {tellFirstNews} from './first-news';
 import type {SlowFailures} from './slow-failures';
-
-/** Even few turns of a loop may be slow. So this many stops leave out the rest of a lab. */
-const STOPS_MAX = 3;
 
 export interface TurnOptions {
   /** Replaces `resultOf`, for a caller that has some results already. */
@@ -38,7 +34,8 @@ export interface TurnOptions {
 
 export class Turns {
   private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult | undefined>();
-  private readonly stopsByLab = new Map<number, number>();
+  /** In these labs, a test has waited for a loop although it had few turns. */
+  private readonly givenUpLabs = new Set<number>();
   /** The report may have told the failure of one of these, so none is left out. */
   private readonly ranAhead = new Set<ScenarioDefinition>();
   private slowFailures: SlowFailures | undefined;
@@ -111,24 +108,24 @@ export class Turns {
   private async runOnce(
     definition: ScenarioDefinition, {isFirstTry = false} = {},
   ): Promise<ScenarioResult | undefined> {
-    const {resultsByTest, testCount, running, options: {run = resultOf, signal}} = this;
+    const {resultsByTest, testCount, running, costlyLoop, options: {run = resultOf, signal}} = this;
     signal?.throwIfAborted();
     if (testCount !== undefined) {
       output.showProgress(`${resultsByTest.size} of ${testCount} tests are done`);
     }
     if (resultsByTest.has(definition)) return resultsByTest.get(definition);
     const {isLong = false, isUngraded = false} = definition.options;
-    if ((this.stopsByLab.get(definition.lab) ?? 0) >= STOPS_MAX) return undefined;
+    if (this.givenUpLabs.has(definition.lab)) return undefined;
     // With a long test's data, each turn of the same loop may be so slow that only a clock helps.
     if (isLong && this.hasLooped) return undefined;
-    const isAfterLoop = this.costlyLoop !== undefined;
+    const runTest = (options: ResultOptions): Promise<ScenarioResult> => run(definition, options);
+    let result: ScenarioResult | undefined;
+    if (costlyLoop !== undefined) result = await tryAfterLoop(costlyLoop, running, runTest);
     // A short direct test has few turns in any case, and a long one needs all.
-    const result = (isFirstTry || isAfterLoop) && !isUngraded
-      ? await tryWithFewTurns(running, limited => run(definition, limited))
-      : await run(definition, running);
-    if (result !== undefined || isAfterLoop) resultsByTest.set(definition, result);
+    else if (isFirstTry && !isUngraded) result = await tryWithFewTurns(running, runTest);
+    else result = await runTest(running);
+    if (result !== undefined || costlyLoop !== undefined) resultsByTest.set(definition, result);
     if (result !== undefined) this.noteResult(definition, result);
-    else if (isAfterLoop) this.countStops(definition, 1);
     return result;
   }
 
@@ -137,16 +134,11 @@ export class Turns {
     const {isLong = false, isUngraded = false} = definition.options;
     const place = shown.failure?.parts.stack?.[0];
     if (place !== undefined && endedInCostlyLoop(shown)) {
-      // A test that waits although it has few turns shows that a first try would wait too.
       const hadFewTurns = isUngraded ? !isLong : this.costlyLoop !== undefined;
-      this.countStops(definition, hadFewTurns && waitedForLoop(shown) ? STOPS_MAX : 1);
+      if (hadFewTurns && waitedForLoop(shown)) this.givenUpLabs.add(definition.lab);
       this.costlyLoop ??= place;
     }
     this.hasLooped ||= endedInCountedLoop(shown) || endedInLoop(shown);
     this.options.onVerdict?.(definition, result);
-  }
-
-  private countStops({lab}: ScenarioDefinition, count: number): void {
-    this.stopsByLab.set(lab, (this.stopsByLab.get(lab) ?? 0) + count);
   }
 }

@@ -1,13 +1,14 @@
 /**
  * Runs a test with few turns for each costly loop, so that nobody waits for an endless one.
  *
- * Promises: a first try gives the result that the full limits give, or none.
+ * Promises: a first try fails no test that the full limits would let pass.
  * Read next: runner/turns.ts, which decides when to try; host/work-limit.ts.
  */
-import type {BatchEffects, BoxInput, Host} from '../host/box';
+import type {BatchEffects, BoxInput, Effect, Host} from '../host/box';
 import type {ScenarioDefinition} from './definition';
 import {labNumbered} from './labs';
 import {endedInCostlyLoop, isEarlyStop} from './loops';
+import type {ScenarioResult} from './outcome';
 import {registry} from './registry';
 import {resultOf} from './results';
 import type {ResultOptions} from './results';
@@ -18,11 +19,30 @@ type Code = Pick<ResultOptions, 'subject' | 'host'>;
 export async function tryWithFewTurns<Running extends Code, Result>(
   running: Running, run: (running: Running) => Promise<Result>,
 ): Promise<Result | undefined> {
-  // A program in another language has no counters.
-  if (running.subject.program !== undefined) return run(running);
+  const {result, stops} = await runWithFewTurns(running, run);
+  return stops.length > 0 ? undefined : result;
+}
+
+/**
+ * Tries a test after the loop at `place` has ended another. A test may forgive that loop, for
+ * example in a past. It then passes, as it does for the grader. Any other stop leaves no result.
+ */
+export async function tryAfterLoop(
+  place: string, running: ResultOptions, run: (running: ResultOptions) => Promise<ScenarioResult>,
+): Promise<ScenarioResult | undefined> {
+  const {result, stops} = await runWithFewTurns(running, run);
+  const isForgiven = (stop: Effect): boolean =>
+    result.verdict === 'passed' && stop.kind === 'fault' && stop.stack[0] === place;
+  return stops.every(isForgiven) ? result : undefined;
+}
+
+async function runWithFewTurns<Running extends Code, Result>(
+  running: Running, run: (running: Running) => Promise<Result>,
+): Promise<{result: Result; stops: readonly Effect[]}> {
   const host = new FewTurnsHost(running.host);
-  const result = await run({...running, host});
-  return host.hasStopped ? undefined : result;
+  // A program in another language has no counters.
+  const result = await run(running.subject.program === undefined ? {...running, host} : running);
+  return {result, stops: host.stops};
 }
 
 /** Guards runs that come before a lab's direct tests, and so know of no loop yet. */
@@ -58,7 +78,7 @@ async function hasCostlyLoop(lab: number, {subject, host}: Code): Promise<boolea
 
 class FewTurnsHost implements Host {
   readonly name: Host['name'];
-  hasStopped = false;
+  readonly stops: Effect[] = [];
 
   constructor(private readonly inner: Host) {
     this.name = inner.name;
@@ -83,7 +103,7 @@ class FewTurnsHost implements Host {
   }
 
   private readonly watch = (effects: BatchEffects): BatchEffects => {
-    this.hasStopped ||= effects.some(ofInput => ofInput.some(isEarlyStop));
+    for (const ofInput of effects) this.stops.push(...ofInput.filter(isEarlyStop));
     return effects;
   };
 }

@@ -177,6 +177,12 @@ describe('an endless loop that copies an array', () => {
     expect(flat).to.match(/[1-9]\d* passed, 1 failed/);
   });
 
+  it('leaves the tests that do not need it their points', async () => {
+    const {text} = await runInTurns(mine.path, '1', {});
+    // The full limits give 6.1. A first try stops the check of one test's 4,000 entries.
+    expect(Number(/^([\d.]+) of 8 points/m.exec(text)![1])).to.be.within(6.05, 6.1);
+  });
+
   it('is not confused with a long loop that ends', async () => {
     const line = 'let all: number[] = []; while (all.length < 4_096) all = [...all, 0];';
     fs.writeFileSync(path.join(mine.path, 'log.ts'), logWithLine(line).text);
