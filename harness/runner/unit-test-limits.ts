@@ -28,6 +28,8 @@ import {UnitTestRejections} from './unit-test-rejections';
 
 /** A test that waits longer has forgotten to call `done`, or to advance its fake clock. */
 const TIMEOUT_MS = 10_000;
+/** Reading the clock or the stack costs more than most turns. */
+const TURNS_PER_LOOK = 100;
 const HARNESS = path.join(root, 'harness', path.sep);
 
 interface Compiling {
@@ -44,14 +46,17 @@ interface UnitTestHooks extends RootHookObject {
 /** A costly loop would need hours for all its turns. So it ends when its test has timed out. */
 class UnitTestLimit extends WorkLimit {
   test: Mocha.Test | undefined;
-  /** The run's later tests do not wait for such a loop again. */
-  hasWaited = false;
+  /** The run's later tests do not wait again for the loops at these places. */
+  readonly awaitedLoops = new Set<string | undefined>();
 
   override isTooLong(beganAt: number, turns: number, ...sides: readonly unknown[]): boolean {
     if (turns > this.turnsMax) return true;
-    if (!super.isTooLong(beganAt, turns, ...sides)) return false;
-    this.hasWaited ||= this.test !== undefined && timeouts.isOverdue(this.test);
-    return this.hasWaited;
+    if (!super.isTooLong(beganAt, turns, ...sides) || turns % TURNS_PER_LOOK !== 1) return false;
+    const isOverdue = this.test !== undefined && timeouts.isOverdue(this.test);
+    if (!isOverdue && this.awaitedLoops.size === 0) return false;
+    const place = new Error().stack!.split('\n').slice(1).find(line => !line.includes(HARNESS));
+    if (isOverdue) this.awaitedLoops.add(place);
+    return this.awaitedLoops.has(place);
   }
 }
 
@@ -119,7 +124,7 @@ export function limitUnitTests(folder: string): UnitTestHooks {
 
 function beginRun(this: Mocha.Context): void {
   timeouts.install(this.runnable());
-  limit.hasWaited = false;
+  limit.awaitedLoops.clear();
 }
 
 function noteNestedTests(test: Mocha.Test, suite: Mocha.Suite, countBefore: number): void {

@@ -10,7 +10,9 @@ const TESTS = `import {RaftLog} from '#solution/log';
 const addOne = () => void new RaftLog().appendEntries(0, 0, [{term: 1, command: 'x'}]);
 it('waits', addOne).timeout(1_000);
 it('does not wait again', addOne).timeout(0);
-it('has no loop', () => void new RaftLog()).timeout(0);
+it('has only a long loop that ends', () => {
+  new RaftLog().appendEntries(7, 1, Array(5_000).fill({term: 1, command: 'x'}));
+}).timeout(0);
 `;
 
 describe('a unit test of a loop that copies a growing array', () => {
