@@ -51,6 +51,7 @@ export const part: Part = {
     'tests/kit/course-folder',
     'tests/kit/grade',
     'tests/kit/handout',
+    'tests/kit/moodle',
     'tests/kit/similarity',
   ],
   nondeterministic: {

@@ -128,8 +128,7 @@ export function setUp(
   const {all, notes: ofFolder} = listFolder(named, sources, {course, fileNames, labs, options});
   const only = onlyThose(all.submissions, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
-  const workers = workersAsked(options);
-  const reporting = setUpReporting(options);
+  const [workers, reporting] = [workersAsked(options), setUpReporting(options)];
   const files = {...reporting.files, ...definedFields({moodle: course?.fetchedWorksheet})};
   const inGradebooks = studentsListedIn(files, all.submissions);
   const filter = forgottenIn(options.out, [...classList, ...all.submissions, ...inGradebooks]);
@@ -143,13 +142,12 @@ export function setUp(
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
   const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
   const grading = gradingAct(course?.shown ?? folder, labs, policy, options);
-  const {act, notes: ofWorksheet} =
-    withDates(grading, {...reporting, files}, {submissions, policy, filter});
+  const {act, notes: ofSheet} = withDates(grading, reporting, {files, submissions, policy, filter});
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
     ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
-    ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofWorksheet,
+    ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofSheet,
   ];
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
@@ -272,9 +270,11 @@ function gradingAct(
 }
 
 /** Adds the dates of Moodle's worksheet to a grading. They count in the lab that it is for. */
-function withDates(act: ActLine, {files: {moodle: given}, outFolder}: Reporting, {filter, ...use}: {
-  submissions: readonly Submission[]; policy: Policy; filter: ForgottenFilter;
+function withDates(act: ActLine, {outFolder}: Reporting, {filter, files, ...use}: {
+  files: Reporting['files']; submissions: readonly Submission[]; policy: Policy;
+  filter: ForgottenFilter;
 }): {readonly act: ActLine; readonly notes: readonly string[]} {
+  const given = files.moodle;
   if (given === undefined || act.type !== 'grade') return {act, notes: []};
   const labs = given.lab === undefined ? act.labs : [given.lab];
   const worksheet = recordWorksheet(given, {...use, labs});

@@ -1,0 +1,101 @@
+/** A term against the recorded Moodle. Each test goes on where the one before it has ended. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {gradebookPoints} from '../../../harness/instructor/model/grade';
+import {filesBelow} from '../compatibility/archive';
+import {ALL_REPORTS} from '../course-folder/trial-shortcuts';
+import {printedBy} from '../course-folder/trial-course';
+import {ConnectedCourse, failureOf} from './connected-course';
+import {RecordedMoodle, TOKEN} from './recorded-moodle';
+
+const moodle = new RecordedMoodle();
+
+function pointsIn(trial: ConnectedCourse, lab: number) {
+  return Object.fromEntries(currentGrades(trial.open()).grades
+    .map(grade => [grade.student!.email!.split('@')[0], gradebookPoints(grade, lab)]));
+}
+
+describe('a term with a connected Moodle', () => {
+  let trial: ConnectedCourse;
+  before(async () => {
+    await moodle.start();
+    trial = new ConnectedCourse(moodle.address);
+    trial.reports = ALL_REPORTS;
+  });
+  after(() => {
+    moodle.stop();
+    trial.remove();
+  });
+
+  it('names a saved filter, and gives no 0 to those whom it hides', async () => {
+    moodle.play('filtered');
+    expect(await trial.fetch(1)).to.match(/saved filter.*Eva Novak/);
+    expect(pointsIn(trial, 1)).to.include({ada: 6, eva: undefined});
+  });
+
+  it('fetches times, an extension, an override and the work before a reopening', async () => {
+    moodle.play('fetch');
+    expect(await trial.fetch(1)).to.match(/no 0 yet.*Sam Hidden/);
+    expect(pointsIn(trial, 1)).to.deep.equal(
+      {ada: 6, max: 6, kim1: 6, zoe: 6, kim2: 5, eva: 0, ola: 0, sam: undefined});
+  });
+
+  it('sends nothing while an item is open, in a dry run, or without a yes', async () => {
+    moodle.play('look');
+    expect(await failureOf(trial.upload(1))).to.include('1 item can still change a grade');
+    trial.edit({students: {'sam@uni.example': {excused: [1, 2]}}});
+    expect(await trial.upload(1, {dryRun: true})).to.include('7 students, and Moodle notifies 7');
+    expect(await failureOf(trial.upload(1, {}))).to.include('add --yes');
+    expect(await trial.upload(1, {ask: () => Promise.resolve(false)})).to.include('Nothing was');
+    expect(moodle.listSaves()).to.deep.equal([]);
+  });
+
+  it('finishes a run that broke off, and then sends nothing more', async () => {
+    moodle.play('broken');
+    moodle.intercept = ({key}, response) =>
+      key.startsWith('gradereport') && moodle.listSaves().length > 0 && !!response.destroy();
+    expect(await failureOf(trial.upload(1))).to.match(/^WrongUse: the connection .* failed/);
+    moodle.play('repeat');
+    expect(await trial.upload(1)).to.match(/Nothing was sent. Moodle has lab 1 as.*\nexit 0/);
+  });
+
+  it('corrects and clears its own grades, and leaves all that staff have done', async () => {
+    moodle.play('correction');
+    const excused = {excused: [1, 2]};
+    trial.edit({
+      students: {'sam@uni.example': excused, 'eva@uni.example': {excused: [1]}},
+      late: {penaltyPerDay: 0.5},
+    });
+    const printed = await trial.upload(1);
+    expect(printed).to.include('(eva@uni.example): 0 -> no grade')
+      .and.include('(kim2@uni.example): 5 -> 1')
+      .and.match(/kim1.*somebody else has set this mark/).and.match(/zoe.*is overridden/)
+      .and.match(/max.*somebody else's file: notes.txt/).and.match(/ola.*a newer submission/)
+      .and.match(/exit 1$/);
+    expect(moodle.listSaves().map(({key}) => key).join()).to.include('<p>Late &amp; good</p>');
+  });
+
+  it('saves each member of a group, and keeps an unreleased grade so', async () => {
+    moodle.play('groups');
+    await trial.fetch(2);
+    expect(pointsIn(trial, 2)).to.include({ada: 6, kim1: 6, max: 1, zoe: 1, eva: 0});
+    expect(await trial.upload(2)).to.include('Moodle notifies 0').and.include('read back: 7 of 7');
+  });
+
+  it('writes the token into no file and no address', () => {
+    const files = filesBelow(trial.folder).map(file => path.resolve(trial.folder, file));
+    expect(files.filter(file => fs.readFileSync(file).includes(TOKEN))).to.deep.equal([]);
+    expect(moodle.requests.filter(({url}) => url.includes(TOKEN))).to.deep.equal([]);
+  });
+
+  it('forgets what it has sent to a forgotten student', async () => {
+    const listSent = () => JSON.stringify(currentGrades(trial.open()).journal!.given
+      .flatMap(({students = []}) => students).filter(({sent}) => sent));
+    expect(listSent()).to.include('ola@');
+    await printedBy(() => forgetInCourse(trial.open(), 'ola@uni.example'));
+    expect(listSent()).to.include('ada@').and.not.include('ola@');
+  });
+});
