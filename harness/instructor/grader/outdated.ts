@@ -8,10 +8,11 @@ import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from '../points/class-grades';
+import {gradingThatStands} from '../journal/former-versions';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
 import {labInputsKey} from '../journal/lab-inputs';
-import {hasSameTests} from '../journal/same-tests';
+import {hasSameTests, hasSameTestsAndSeeds} from '../journal/same-tests';
 import type {KitDigests} from '../journal/same-tests';
 import {runDigestOf} from '../model/policy';
 import type {Policy} from '../model/policy';
@@ -41,7 +42,8 @@ export function findOutdated({people, labs}: ClassGrades, today: Today): readonl
     if (today.labs?.some(({number}) => number === lab) === false) continue;
     for (const {handIns} of people.standings) {
       const ofLab = handIns.filter(({asked, digest}) => asked.includes(lab) && digest !== '');
-      const current = ofLab.filter(handIn => isCurrent(handIn, lab, today.policy, digests));
+      const current = ofLab.filter(handIn =>
+        isCurrent(handIn, lab, today.policy, digests) && !isOverruled(handIn, lab, ofLab));
       // The last line about some files stands for all lines about them.
       for (const handIn of new Map(ofLab.map(line => [line.digest, line])).values()) {
         if (current.some(({digest}) => digest === handIn.digest)) continue;
@@ -70,6 +72,12 @@ export function notesOnOutdated(
   });
   return [...byRemedy].map(([remedy, own]) =>
     `${remedy}: ${nameList([...new Set(own.map(({handIn}) => handIn.submission))])}`);
+}
+
+/** The same files may have a later grading by other tests under another name, and that counts. */
+function isOverruled({digest, grading}: HandIn, lab: number, all: readonly HandIn[]): boolean {
+  const standing = gradingThatStands(lab, all.filter(other => other.digest === digest), true);
+  return !hasSameTestsAndSeeds(lab, grading!, standing!.grading);
 }
 
 function isCurrent(

@@ -1,5 +1,6 @@
 /** A course's test or given file outdates only its lab, and the labs that use it. */
 import {expect} from 'chai';
+import fs from 'node:fs';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
@@ -85,6 +86,18 @@ describe('a course that has graded labs 1 to 3', () => {
     trial.write(OF_LAB_3, 'export {};');
     expect(await grade('1')).to.not.match(/another kit|kept submission/);
     expect(labsRun).to.eql([]);
+  });
+
+  it('regrades after a test is taken back, also if the files came under two names', async () => {
+    trial.handIn('work/ada@school.example', 8);
+    fs.rmSync(trial.at('work/s100'), {recursive: true});
+    await grade('3');
+    trial.write(OF_LAB_3, 'export {};');
+    await regrade();
+    fs.rmSync(trial.at(OF_LAB_3));
+    expect(outdated()).to.eql([3]);
+    await regrade();
+    expect(outdated()).to.eql([]);
   });
 
   it('remembers that the reference fails a test, until that lab\'s tests change', async () => {
