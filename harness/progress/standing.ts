@@ -12,7 +12,7 @@ import {filesChangedSince, findNewestRun, listChangesForTest} from './records';
 import type {DigestsByFile, RunNumber, TestRecord, UnitRecord} from './records';
 import {NO_STEP, canStayOpen, findStepNumber} from './units';
 import type {Step, Unit} from './units';
-import {isPostponedTest, isSkippedStep} from './ways';
+import {isLabOnShortWay, isPostponedTest, isSkippedStep} from './ways';
 import type {WayName} from './ways';
 
 export interface Tally {
@@ -88,7 +88,8 @@ export function standingOf(
   const outdatedTests = review.outdatedTests
     .filter(test => !postponedSteps.some(({number}) => number === test.stepNumber));
   const tally = tallyOf(tests);
-  const {earned, uncapped, stepGains} = scorePart(withScoredSteps(unit, tests), {cap: unit.cap});
+  const scored = withScoredSteps(unit, withOpenSteps(unit, tests, postponedSteps));
+  const {earned, uncapped, stepGains} = scorePart(scored, {cap: unit.cap});
   const steps = unit.steps.map(step =>
     ({step, ...tallyOf(tests.filter(test => test.stepNumber === step.number))}));
   const ranTests =
@@ -110,7 +111,18 @@ export function standingOf(
   };
 }
 
-/** A test counts with its last verdict, as in the sum, even if it is outdated or postponed. */
+/** A run of a lab on the way leaves its postponed steps out. So trying one changes no points. */
+function withOpenSteps(
+  {lab}: Unit, tests: readonly CurrentTest[], postponedSteps: readonly Step[],
+): readonly TestRecord[] {
+  if (!isLabOnShortWay(lab.number)) return tests;
+  return tests.map(test => {
+    const {name, title, points, stepNumber} = test;
+    return postponedSteps.some(({number}) => number === stepNumber) ? {name, title, points} : test;
+  });
+}
+
+/** A test counts with its last verdict, as in the sum, even if it is outdated. */
 function withScoredSteps(
   {lab, part, hasStepPoints}: Unit, tests: readonly TestRecord[],
 ): readonly ScoredTest[] {

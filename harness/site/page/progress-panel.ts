@@ -76,8 +76,7 @@ export class ProgressPanel {
       const record = this.storage.read<SiteRecord>(RECORD + unit.id);
       if (record === undefined) return standingOf(unit, undefined, {}, way);
       const tests = record.tests.map(test => ({...test, points: weighPoints(test, unit.weights)}));
-      const standing = standingOf(unit, {...record, tests}, this.digestFiles(record), way);
-      return withoutPostponedPoints(standing, {...record, tests});
+      return standingOf(unit, {...record, tests}, this.digestFiles(record), way);
     } catch {
       this.storage.free(RECORD + unit.id);
       return standingOf(unit, undefined, {}, way);
@@ -144,17 +143,4 @@ export class ProgressPanel {
     this.digestsByName.set(name, {text, digest});
     return digest;
   }
-}
-
-/** No run in the background follows a postponed step, so its points would depend on a visit. */
-function withoutPostponedPoints(standing: Standing, record: UnitRecord): Standing {
-  const {unit, postponedSteps} = standing;
-  if (postponedSteps.length === 0 || !isLabOnShortWay(unit.lab.number)) return standing;
-  const tests = record.tests.map(test => {
-    const step = findStepNumber(unit, test.title);
-    const isPostponed = postponedSteps.some(({number}) => number === step);
-    return isPostponed ? {name: test.name, title: test.title, points: test.points} : test;
-  });
-  const {points, stepGain, isCapped} = standingOf(unit, {...record, tests}, {}, 'short');
-  return {...standing, points, stepGain, isCapped};
 }

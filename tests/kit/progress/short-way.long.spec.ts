@@ -49,6 +49,21 @@ describe('a learner on the short way', () => {
     expect(out).to.include('Lab 1, step 6: ').and.include('Steps 2, 3, 4 and 5 are done.');
   });
 
+  it('has the same points after trying a skipped step that passes in part', () => {
+    const readPoints = (): string => /[\d.]+ of 100 points/.exec(run('status').out)![0];
+    const file = path.join(mine.path, 'log.ts');
+    removeFolder(new ProgressStore(findSubject(mine.path)).folder);
+    run('status', '--way', 'short');
+    takeFromReference('log.ts');
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('checkIndex(index, ', 'void ('));
+    run('test', 'log');
+    const before = readPoints();
+
+    expect(run('test', 'log', '--step', '5').out).to.match(/[1-9]\d* passed, [1-9]\d* failed/);
+
+    expect(readPoints()).to.equal(before);
+  });
+
   it('reads in hand-in that the same tests are postponed, and not that they are unwritten', () => {
     writeShortWaySolution(mine.path);
     const handIn = (way: string, lab: string): string => {
