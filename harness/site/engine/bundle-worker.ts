@@ -1,8 +1,8 @@
 /**
  * Bundles the site's workers from a students' copy.
  *
- * Promises: only this folder and packages come from the kit itself, so the worker holds no solution
- * and no hidden test. No module of Node.js is faked: a use of one stops the build.
+ * Promises: only this folder, the player's commentary and packages come from the kit itself, so the
+ * worker holds no solution and no hidden test. A use of a module of Node.js stops the build.
  * Read next: copy-image.ts; worker.ts.
  */
 import esbuild from 'esbuild';

@@ -106,11 +106,12 @@ function launchOrSkip(name: string, context: Mocha.Context): Promise<PlainBrowse
 }
 
 function testBundle(shared: Shared): void {
-  it('takes only the engine and packages from outside the copy', () => {
+  it('takes only the engine, the commentary and packages from outside the copy', () => {
     const {inputs, copy, engine, labs} = shared.built;
     const scripts = engine + labs;
     const outside = inputs.filter(file => !file.startsWith(copy)).map(toKitPath);
-    expect(outside.filter(file => !/node_modules\/|\/site\/engine\//.test(file))).to.deep.equal([]);
+    const allowed = /node_modules\/|^harness\/(site\/engine|player\/commentary)\//;
+    expect(outside.filter(file => !allowed.test(file))).to.deep.equal([]);
     expect([path.basename(copy), root].filter(place => scripts.includes(place))).to.deep.equal([]);
   });
 
