@@ -117,9 +117,7 @@ export interface CourseSource {
 export function setUp(
   named: string | undefined, given: GradeOptions, course?: CourseSource,
 ): Setup {
-  const isSample = named === undefined || isSamplesFolder(path.resolve(named));
-  const folder = isSample ? samplesFolder() : path.resolve(named);
-  const options = isSample ? besideRealClass(given) : outsideClass(given, folder);
+  const {isSample, folder, options} = findClass(named, given);
   const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const {classList = [], staff = []} = course ?? {};
@@ -150,9 +148,8 @@ export function setUp(
     ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofSheet,
   ];
   return {
-    ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
-    folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
-    unusedLines: all.unused,
+    ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined, fileNames,
+    folderShown: path.relative(process.cwd(), folder) || '.', isSample, unusedLines: all.unused,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample, act,
       ...isSample ? sampleSettings(options, from.policyFile) : {},
@@ -163,6 +160,17 @@ export function setUp(
     notes: said.map(line => tidy(line, reporting.look)),
     warnings: chooseWarnings([...ofDownload, ...ofEntries, ...ofTimes], filter),
   };
+}
+
+/** Without a folder's name, the class is the kit's samples. */
+function findClass(
+  named: string | undefined, given: GradeOptions,
+): Pick<Setup, 'isSample' | 'folder'> & {readonly options: GradeOptions} {
+  if (named === undefined || isSamplesFolder(path.resolve(named))) {
+    return {isSample: true, folder: samplesFolder(), options: besideRealClass(given)};
+  }
+  const folder = path.resolve(named);
+  return {isSample: false, folder, options: outsideClass(given, folder)};
 }
 
 function checkAgainstLists(
