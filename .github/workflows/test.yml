@@ -20,12 +20,11 @@ jobs:
       fail-fast: false
       matrix:
         system: [ubuntu-latest, windows-latest, macos-latest]
-        node: ['24']
+        node: ['26']
         include:
           # The versions of Node.js differ in the same way everywhere, so one system tries them.
-          - {system: ubuntu-latest, node: '20.19'}
-          - {system: ubuntu-latest, node: '22.12'}
-          - {system: ubuntu-latest, node: '26'}
+          - {system: ubuntu-latest, node: '22'}
+          - {system: ubuntu-latest, node: '24'}
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
@@ -34,7 +33,7 @@ jobs:
       - run: npm ci
       - run: npm test
       - name: Run the long tests that depend on the system or on Node.js
-        if: matrix.system != 'ubuntu-latest' || matrix.node != '24'
+        if: matrix.system != 'ubuntu-latest' || matrix.node != '26'
         run: >-
           npx mocha
           tests/kit/cli/exit-codes.long.spec.ts
@@ -59,6 +58,6 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/setup-node@v7
-        with: {node-version: '24', cache: npm}
+        with: {node-version: '26', cache: npm}
       - run: npm ci
       - run: npm run check

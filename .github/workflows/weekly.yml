@@ -23,7 +23,7 @@ jobs:
       FILE_SECONDS: '5400'
     container:
       # .ci/programs installs Debian's packages.
-      image: node:24-bookworm
+      image: node:26-bookworm
       # The sandbox makes namespaces, and tests leave processes that the first one must reap.
       options: --privileged --init
     strategy:
@@ -52,7 +52,7 @@ jobs:
       - uses: actions/setup-go@v6
         with: {go-version: '1.26', cache: false}
       # Debian has no VS Code, and conda-forge has code-server.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {environment-name: editor, create-args: code-server, init-shell: none}
       - run: echo "CODE_SERVER=$MAMBA_ROOT_PREFIX/envs/editor/bin/code-server" >> "$GITHUB_ENV"
       - run: npm ci

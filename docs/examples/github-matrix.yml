@@ -36,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: {node-version: 24, cache: npm}
+        with: {node-version: 26, cache: npm}
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
       # This step installs the languages of lab 12.
@@ -90,7 +90,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: {node-version: 24, cache: npm}
+        with: {node-version: 26, cache: npm}
       - run: npm ci
       - uses: actions/download-artifact@v8
         with: {pattern: part-*, path: parts, merge-multiple: true}

@@ -1,4 +1,3 @@
 /** Types of node-version.js. */
 export function whyTooOld(version: string): string | undefined;
 export function refuseOldNode(): void;
-export function hideRequireWarning(): void;

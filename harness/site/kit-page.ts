@@ -31,7 +31,7 @@ export function kitPage(site: SiteIdentity): string {
 cannot run. If the download has not started, get <a href="${zip}" download
 translate="no">${KIT_ZIP}</a> here.</p>
 <ol>
-  <li>Install a current version of Node.js.</li>
+  <li>Install Node.js 26.</li>
   <li>Unzip the kit in a new place, and open a terminal in the folder with its README.md.</li>
   <li>Install its packages, and start the warm-up:
 <pre translate="no">npm ci

@@ -64,7 +64,7 @@ export function addMakersCommands(program: Command): void {
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));
   program.command('versions')
     .description('test the kit on each supported Node.js version, fetched by npm')
-    .argument('[lines...]', 'Node.js versions, such as 24 or 20.19')
+    .argument('[lines...]', 'Node.js versions, such as 26 or 22.13')
     .option('--quick',
       'run smaller checks, and only the labs on the major version that you are running')
     .addHelpText('after', '\nWith npm: npm run versions -- 28')

@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --ignore-scripts --no-audit --no-fund
       # This tests every lab that is released, so it fails until all of them are written.
       - run: npx flotilla test --plain

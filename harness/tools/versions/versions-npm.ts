@@ -18,7 +18,7 @@ import type {Size} from './versions-sizes';
 
 export const NPM_LINE = '12';
 /** Each line of npm runs on some lines of Node.js only. */
-export const NODE_LINE_OF_NPM = '24';
+export const NODE_LINE_OF_NPM = '26';
 
 const MINUTES_MOST = 15;
 

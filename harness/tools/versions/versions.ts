@@ -28,8 +28,8 @@ import type {Size} from './versions-sizes';
 import {windowsKit} from './versions-wine';
 import {WrongUse} from '../../system/wrong-use';
 
-/** The oldest that work of lines 20 and 22, and the newest of each later line. */
-export const NODE_LINES: readonly string[] = ['20.19', '22.12', '24', '26'];
+/** Each stands for the newest version of its line. */
+export const NODE_LINES: readonly string[] = ['22', '24', '26'];
 
 /** A program that the kit runs on or is installed with, and the outcomes of its checks. */
 interface Row {
@@ -76,15 +76,15 @@ export async function versionsCommand(
   await leave(rows.flatMap(outcomesOf).some(isFailed) ? 1 : 0);
 }
 
-/** '24', '20.19' or '24.1.0'. @throws WrongUse */
+/** '26', '22.13' or '24.1.0'. @throws WrongUse */
 function lineNamed(word: string): string {
   const line = word.replace(/^v/, '');
   if (!/^\d+(\.\d+){0,2}$/.test(line)) {
-    throw new WrongUse(`a line of Node.js is a number such as 24 or 20.19, not "${word}"`);
+    throw new WrongUse(`a line of Node.js is a number such as 26 or 22.13, not "${word}"`);
   }
   // Of a whole line the newest is taken.
   if (whyTooOld(`${line}.999`) === undefined) return line;
-  throw new WrongUse(`Node.js ${line} is too old for the kit, which needs 20.19, 22.12 or later`);
+  throw new WrongUse(`Node.js ${line} is too old for the kit: name 22, 24 or 26`);
 }
 
 /**

@@ -78,7 +78,7 @@ describe('versions of Node.js', () => {
     folder = path.join(scratch, 'node');
   });
   beforeEach(async () => {
-    registry = new Registry(['20.19.6', '24.9.0', '24.10.0', '24.10.1', '24.11.0-rc.1']);
+    registry = new Registry(['22.13.1', '24.9.0', '24.10.0', '24.10.1', '24.11.0-rc.1']);
     await registry.open();
     told.length = 0;
   });
@@ -94,12 +94,12 @@ describe('versions of Node.js', () => {
   it('are the newest of their lines, and are fetched once', async function fetched() {
     // There a program is no script.
     if (isWindows) this.skip();
-    const binaries = new Binaries(['24', '20.19'], folder);
+    const binaries = new Binaries(['24', '22.13'], folder);
     expect(await binaries.get('24', tell))
       .to.deep.equal({version: '24.10.1', program: path.join(folder, '24.10.1/node')});
-    expect((await binaries.get('20.19', tell)).version).to.equal('20.19.6');
-    expect(told).to.deep.equal(['fetching Node.js 24.10.1', 'fetching Node.js 20.19.6']);
-    expect(fs.readdirSync(folder).sort()).to.deep.equal(['20.19.6', '24.10.1']);
+    expect((await binaries.get('22.13', tell)).version).to.equal('22.13.1');
+    expect(told).to.deep.equal(['fetching Node.js 24.10.1', 'fetching Node.js 22.13.1']);
+    expect(fs.readdirSync(folder).sort()).to.deep.equal(['22.13.1', '24.10.1']);
     expect(fs.readdirSync(path.join(folder, '24.10.1'))).to.have.members(['.checksum', 'node']);
 
     expect((await new Binaries(['24'], folder).get('24', tell)).version).to.equal('24.10.1');
@@ -136,9 +136,9 @@ describe('versions of Node.js', () => {
 
   it('are refused in one line if the kit cannot run on them', () => {
     for (const [word, why] of [
-      ['18', /^flotilla: Node\.js 18 is too old for the kit, which needs .*\n$/],
+      ['20', /^flotilla: Node\.js 20 is too old for the kit: name 22, 24 or 26\n$/],
       ['22.11.0', /^flotilla: Node\.js 22\.11\.0 is too old .*\n$/],
-      ['lts', /^flotilla: a line of Node\.js is a number such as 24 or 20\.19, not "lts"\n$/],
+      ['lts', /^flotilla: a line of Node\.js is a number such as 26 or 22\.13, not "lts"\n$/],
     ] as const) {
       const {code, out, err} = flotilla(['versions', word]);
       expect({code, out}).to.deep.equal({code: 2, out: ''});
@@ -202,7 +202,7 @@ describe('versions --quick', () => {
   });
 
   it('tries each attack and a cluster on some line, and the memory limit on each', () => {
-    for (const lines of [['28'], ['22', '24', '26'], ['20.19', '22', '24', '26']]) {
+    for (const lines of [['28'], ['22', '24', '26'], ['22.13', '22', '24', '26']]) {
       const attacksByLine = lines.map(line => QUICK.attacksFor(line, lines));
       expect([...new Set(attacksByLine.flat())]).to.have.members([...ATTACKS_BY_NODE]);
       for (const ids of attacksByLine) expect(ids).to.include('memory/heap');

@@ -6,17 +6,20 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {whyTooOld} from '../../../harness/host/node-version.js';
 import {root} from '../../../harness/host/register.js';
+import {listFilesDeep} from '../../../harness/system/folder-entries';
 
-const SUPPORTED = '^20.19 || >=22.12';
+const REQUIRED = '>=26';
+/** Finds the major version in a workflow, a Docker image's tag or a shell script. */
+const INSTALLED = /(?:node[-_]version[:=] ?'?|node: \['|node:(?:\d-)?)(\d\d)\b/g;
 
 interface Package {
   readonly engines: {readonly node: string};
 }
 
-const WORK = ['20.19.0', '20.20.2', '22.12.0', '22.24.0', '23.0.0', '24.0.0', '26.11.1', '100.0.0',
+const WORK = ['22.13.0', '22.24.0', '23.5.0', '24.0.0', '26.11.1', '100.0.0',
   '27.0.0-nightly20261201'];
-const TOO_OLD = ['0.12.18', '8.17.0', '12.22.12', '18.20.8', '20.0.0', '20.18.3', '21.7.3',
-  '22.0.0', '22.11.0', '22.2.0'];
+const TOO_OLD = ['0.12.18', '8.17.0', '12.22.12', '18.20.8', '20.0.0', '20.20.2', '21.7.3',
+  '22.0.0', '22.12.0', '22.2.0', '23.4.0'];
 
 /** Node.js starts these: each loads register.js first. */
 const PROGRAMS = [
@@ -33,7 +36,7 @@ function read(file: string): string {
 }
 
 describe('the version of Node.js', () => {
-  it('is one that loads ES modules with require(): 20.19, 22.12 and later', () => {
+  it('is one whose require() loads ES modules silently: 22.13, 23.5 and later', () => {
     expect(WORK.filter(version => whyTooOld(`v${version}`) !== undefined)).to.deep.equal([]);
     expect(TOO_OLD.filter(version => whyTooOld(`v${version}`) === undefined)).to.deep.equal([]);
   });
@@ -47,19 +50,9 @@ describe('the version of Node.js', () => {
       ], {encoding: 'utf8'});
       expect({program, status, stdout, stderr}).to.deep.equal({
         program, status: 2, stdout: '', stderr: 'flotilla: Node.js 22.11.0 is too old. ' +
-          'Install Node.js 24 from https://nodejs.org, or at least 22.12 or 20.19\n',
+          'Install Node.js 26 from https://nodejs.org\n',
       });
     }
-  });
-
-  it('loses only its warning about require() if it is 22.12', () => {
-    const {stderr} = spawnSync(process.execPath, ['-e', `
-      Object.defineProperty(process, 'version', {value: 'v22.12.0'});
-      require('./harness/host/register.js');
-      process.emitWarning('Support for loading ES Module in require() is an experimental feature');
-      process.emitWarning('too many listeners', 'LeakWarning');`,
-    ], {cwd: root, encoding: 'utf8'});
-    expect(stderr).to.include('LeakWarning: too many listeners').and.not.include('ES Module');
   });
 
   it('is judged by files that Node.js 12 can read', () => {
@@ -78,12 +71,18 @@ describe('the version of Node.js', () => {
   it('is told the same to npm and to readers', () => {
     const {engines} = JSON.parse(read('package.json')) as Package;
     const {packages} = JSON.parse(read('package-lock.json')) as {packages: {'': Package}};
-    expect([engines, packages[''].engines]).to.deep.equal([{node: SUPPORTED}, {node: SUPPORTED}]);
-    expect(read('README.md')).to.include(SUPPORTED);
+    expect([engines, packages[''].engines]).to.deep.equal([{node: REQUIRED}, {node: REQUIRED}]);
     for (const file of ['README.md', 'HANDOUT.md']) {
-      const text = read(file).replace(/\s+/g, ' ');
-      expect(text, file).to.include('We recommend Node.js 24.');
-      expect(text, file).to.include('Any version from 22.12 on works, and so does 20.19');
+      expect(read(file), file).to.match(/You need (only )?Node\.js 26\b/);
     }
+  });
+
+  it('is the same in every file that installs it', () => {
+    const files = ['.devcontainer', '.github', 'docs/examples', 'harness/instructor/reports/formats']
+      .flatMap(folder => listFilesDeep(path.join(root, folder)).map(file => `${folder}/${file}`));
+    const installs = files.flatMap(file =>
+      [...read(file).matchAll(INSTALLED)].map(([, major]) => ({file, major})));
+    expect(installs).to.have.length.above(10);
+    expect(installs.filter(({major}) => major !== '26')).to.deep.equal([]);
   });
 });

@@ -19,7 +19,7 @@ describe('the container for editors elsewhere', () => {
 
   it('has the version of Node.js that the handout asks for, and its packages', () => {
     expect(error).to.equal(undefined);
-    const [, line] = /We recommend Node\.js (\d+)/.exec(textOf('HANDOUT.md'))!;
+    const [, line] = /You need only Node\.js (\d+)/.exec(textOf('HANDOUT.md'))!;
     expect(config.image).to.match(new RegExp(`/javascript-node:\\d+-${line}-\\w+$`));
     expect(config.updateContentCommand).to.equal('npm ci');
   });

@@ -14,7 +14,6 @@ const VERSIONS = 'run versions -- --quick';
 const STUBS = {
   'programs': '',
   'recent-go': '',
-  'recent-node': '',
   'git': 'mkdir "$4"; cd "$4"; cp -R "$3/.ci" .; mkdir docs harness labs reference skeleton tests',
   // The real kit cuts the pieces.
   'node': 'if [ "$3" = -p ]; then cd "$KIT" && exec "$REAL_NODE" "$@"; fi',

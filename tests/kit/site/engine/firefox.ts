@@ -67,13 +67,10 @@ export async function launchFirefox(): Promise<PlainBrowser> {
 }
 
 async function connect(address: string) {
-  // Node.js 20 has no WebSocket of its own.
-  const {ws: Socket} = require('playwright-core/lib/utilsBundle') as
-    {ws: new (url: string) => EventEmitter & {send(text: string): void}};
-  const socket = new Socket(`${address}/session`);
+  const socket = new WebSocket(`${address}/session`);
   const replies = new EventEmitter();
-  socket.on('message', text => {
-    const reply = JSON.parse(String(text)) as {id: number};
+  socket.addEventListener('message', ({data}) => {
+    const reply = JSON.parse(String(data)) as {id: number};
     replies.emit(String(reply.id), reply);
   });
   await once(socket, 'open');

@@ -9,13 +9,14 @@ set -euo pipefail
 
 root="${AUTOGRADER_ROOT:-/autograder}"
 node_home="${FLOTILLA_NODE_HOME:-/opt/flotilla-node}"
-node_version='24.24.0'
+node_version='26.15.1'
 node_site="${FLOTILLA_NODE_SITE:-https://nodejs.org/dist/v$node_version}"
 
 if [ "${FLOTILLA_APT:-yes}" = yes ] && command -v apt-get > /dev/null; then
   export DEBIAN_FRONTEND=noninteractive
   apt-get update
-  apt-get install -y --no-install-recommends ca-certificates curl xz-utils util-linux
+  # Node.js does not start without libatomic1.
+  apt-get install -y --no-install-recommends ca-certificates curl libatomic1 xz-utils util-linux
   apt-get install -y --no-install-recommends bubblewrap || echo 'bubblewrap is not available'
 fi
 
