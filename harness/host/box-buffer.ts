@@ -11,7 +11,7 @@
 import {rejections} from './rejections';
 import {Buffer} from './surroundings';
 
-/** Node.js 20 pools buffers below this size. Later versions pool larger ones too. */
+/** Node.js 22 pools buffers below this size. Later versions pool larger ones too. */
 const POOLED_BELOW = 4096;
 /** The pool aligns its buffers to this, so a Float64Array can start where one does. */
 const MARGIN = 8;

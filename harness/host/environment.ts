@@ -45,10 +45,10 @@ const LANGUAGE = new Set([
   'Int32Array', 'Float32Array', 'Float64Array', 'Uint8ClampedArray', 'BigUint64Array',
   'BigInt64Array', 'DataView', 'Map', 'BigInt', 'Set', 'WeakMap', 'WeakSet', 'Proxy', 'Reflect',
   'decodeURI', 'decodeURIComponent', 'encodeURI', 'encodeURIComponent', 'escape', 'unescape',
-  'isNaN', 'isFinite', ...NEWER_GLOBALS,
+  'isNaN', 'isFinite', 'Iterator', ...NEWER_GLOBALS,
 ]);
 
-/** Globals of Node 20 that are absent in a box, also where another version would lack them. */
+/** These globals are absent in a box, even on a runtime that does not have them. */
 const ABSENT = new Set([
   'process', 'fetch', 'WebSocket', 'Worker', 'WebAssembly', 'Atomics', 'SharedArrayBuffer',
   'describe', 'it', 'before', 'after', 'beforeEach', 'afterEach',

@@ -3,8 +3,6 @@
 export const TYPES: readonly string[];
 /** Compiled files. */
 export const cacheFolder: string;
-/** A throwaway copy uses the cache of the kit that made it. */
-export const isCacheBorrowed: boolean;
 /** Files that the kit makes for itself and can make again. */
 export const buildFolder: string;
 /** Traces, coverage and other files for the person who runs the kit. */

@@ -16,15 +16,10 @@ const {root} = require('./compiler.js');
 /** Types of the globals, and of what students' own tests import. */
 const TYPES = ['@types/node', '@types/mocha', '@types/chai', '@types/sinon'];
 
-const CACHE_IN_KIT = path.normalize('/node_modules/.cache/flotilla');
-
 const isInstalled = /[\\/]node_modules[\\/]/.test(root);
 /** Compiled files. */
 const cacheFolder = realFolder(process.env.FLOTILLA_CACHE ||
-  (isInstalled ? privateFolder() : path.join(root, CACHE_IN_KIT)));
-/** A throwaway copy uses the cache of the kit that made it. */
-const isCacheBorrowed = cacheFolder.endsWith(CACHE_IN_KIT) &&
-  cacheFolder !== path.join(root, CACHE_IN_KIT);
+  (isInstalled ? privateFolder() : path.join(root, 'node_modules/.cache/flotilla')));
 /** Files that the kit makes for itself and can make again. */
 const buildFolder = path.join(isInstalled ? cacheFolder : root, 'build');
 /** Traces, coverage and other files for the person who runs the kit. */
@@ -60,6 +55,4 @@ function realFolder(named) {
   return parent === folder ? folder : path.join(realFolder(parent), path.basename(folder));
 }
 
-module.exports = {
-  buildFolder, cacheFolder, isCacheBorrowed, packageFolder, realFolder, TYPES, userFolder,
-};
+module.exports = {buildFolder, cacheFolder, packageFolder, realFolder, TYPES, userFolder};

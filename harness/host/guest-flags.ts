@@ -5,10 +5,7 @@
  * boxes do.
  * Read next: process-host.ts; inline-little.ts.
  */
-import {INLINE_LITTLE, OPTIMIZE_LATE} from './inline-little';
-
-/** 'node' is the Node.js that runs this process. */
-type Runtime = 'node' | 'deno';
+import {INLINE_LITTLE} from './inline-little';
 
 /** MB for new objects. A process that is over at once would fill more, and clear it never. */
 const SMALL_SPACE = '--max-semi-space-size=1';
@@ -17,12 +14,10 @@ const ONE_COLLECTOR = '--single-threaded-gc';
 
 /**
  * A process with a watchdog gets no flags for the optimizer, because it sets them itself.
- * Deno has a V8 of its own, and ends at once if it gets a flag of an older one.
+ * Deno has a V8 of its own, and ends at once if it gets a flag that it does not know.
  *
  * @param isBrief whether the process lives for a moment, and has no watchdog.
  */
-export function flagsOfGuest(isBrief: boolean, runtime: Runtime = 'node'): readonly string[] {
-  if (!isBrief) return [ONE_COLLECTOR];
-  const flagsOfVersion = runtime === 'node' ? OPTIMIZE_LATE : [];
-  return [INLINE_LITTLE, ONE_COLLECTOR, ...flagsOfVersion, SMALL_SPACE];
+export function flagsOfGuest(isBrief: boolean): readonly string[] {
+  return isBrief ? [INLINE_LITTLE, ONE_COLLECTOR, SMALL_SPACE] : [ONE_COLLECTOR];
 }

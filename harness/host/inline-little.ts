@@ -9,20 +9,16 @@ import {saveCodeCache} from './register.js';
 
 export const INLINE_LITTLE = '--max-inlined-bytecode-size-cumulative=200';
 
-/**
- * V8 optimizes what has run for a while; its own measure is about a tenth of this.
- * The V8 of Node.js 22 and later has no such setting: there its own measure holds.
- */
-export const OPTIMIZE_LATE: readonly string[] =
-  Number.parseInt(process.versions.node, 10) < 22 ? ['--interrupt-budget=600000'] : [];
+/** Node.js 26 has this V8. Each version complains on stderr of a flag that it does not know. */
+const NEWEST_KNOWN_V8 = 14;
+
+/** Returns the flags, unless this V8 is so new that it may have dropped one of them. */
+export function ifV8IsKnown(flags: readonly string[]): readonly string[] {
+  return Number.parseInt(process.versions.v8, 10) <= NEWEST_KNOWN_V8 ? flags : [];
+}
 
 export function inlineLittle(): void {
   setV8Flags([INLINE_LITTLE]);
-}
-
-/** For a process in which most code runs a few thousand times. */
-export function optimizeLittle(): void {
-  setV8Flags([INLINE_LITTLE, ...OPTIMIZE_LATE]);
 }
 
 /**

@@ -59,11 +59,11 @@ class Realm {
 /** It loads threads and the inspector, which a process without one can spare. */
 function startWatchdog(cpuLimitMs: number | undefined): Guard | undefined {
   const {Watchdog} = require('./watchdog') as typeof import('./watchdog');
-  const {optimizeLittle} = require('./inline-little') as typeof import('./inline-little');
+  const {inlineLittle} = require('./inline-little') as typeof import('./inline-little');
   const watchdog = Watchdog.start(cpuLimitMs);
   // V8 rejects Node's own bytecode under other flags, which doubles the cost of a thread's start.
   watchdog?.waitForThread();
-  optimizeLittle();
+  inlineLittle();
   return watchdog;
 }
 

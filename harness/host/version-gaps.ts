@@ -12,7 +12,7 @@ import {Buffer, kitModules} from './surroundings';
 export interface VersionGap {
   /** The feature as a person reads it: '`util.diff`'. */
   readonly feature: string;
-  /** The newest release of this major version has the feature. */
+  /** The newest release of this major version has the feature. It is 26, unless 26 lacks it. */
   readonly nodeVersion: number;
   isLacking(): boolean;
 }
@@ -21,15 +21,14 @@ type VersionsByName = Readonly<Record<string, number>>;
 
 /** The functions that only some supported versions have, by their owner. */
 export const UNEVEN_FUNCTIONS: Readonly<Record<string, VersionsByName>> = {
-  'assert': {Assert: 24, partialDeepStrictEqual: 24, CallTracker: 24},
+  'assert': {Assert: 26, CallTracker: 24},
   'buffer': {isLatin1: 26, SlowBuffer: 24},
   'util': {
-    convertProcessSignalToExitCode: 24, debounce: 24, diff: 24, getCallSites: 24,
-    getSystemErrorMessage: 24, isPartialDeepStrictEqual: 24, markPromiseAsHandled: 24,
-    setTraceSigInt: 24, throttle: 24, getCallSite: 22, log: 22,
+    convertProcessSignalToExitCode: 26, debounce: 26, diff: 26, isPartialDeepStrictEqual: 26,
+    markPromiseAsHandled: 26, setTraceSigInt: 26, throttle: 26, getCallSite: 22, log: 22,
   },
-  'util.types': {isFloat16Array: 24},
-  'Buffer': {stringLength: 24},
+  'util.types': {isFloat16Array: 26},
+  'Buffer': {stringLength: 26},
   'Date.prototype': {toTemporalInstant: 26},
 };
 
@@ -39,7 +38,7 @@ export const LACKING_IN_DENO: readonly string[] = [
   'util.throttle', 'util.getCallSite', 'Buffer.stringLength',
 ].map(name => `\`${name}\``);
 
-/** Node.js 23 removed these from `util`. Students on 20 and 22 still have them. */
+/** Node.js 23 removed these from `util`. Students on 22 still have them. */
 export const REMOVED_TYPE_CHECKS: Readonly<Record<string, (value: unknown) => boolean>> = {
   isBoolean: value => typeof value === 'boolean',
   isBuffer: value => Buffer.isBuffer(value),
@@ -60,11 +59,11 @@ export const REMOVED_TYPE_CHECKS: Readonly<Record<string, (value: unknown) => bo
 /** Each row's `usedBy` finds the syntax in V8's error message, which quotes the pattern. */
 const NEWER_PATTERNS = [
   {
-    syntax: 'a modifier', nodeVersion: 24, sample: '(?i:a)',
+    syntax: 'a modifier', nodeVersion: 26, sample: '(?i:a)',
     usedBy: /\(\?[ims-]+:.*Invalid group$/s,
   },
   {
-    syntax: 'a repeated group name', nodeVersion: 24, sample: '(?<a>x)|(?<a>y)',
+    syntax: 'a repeated group name', nodeVersion: 26, sample: '(?<a>x)|(?<a>y)',
     usedBy: /\|.*Duplicate capture group name$/s,
   },
   {

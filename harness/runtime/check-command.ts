@@ -13,7 +13,7 @@ import {ClusterRefused} from './cluster';
 import {adviseOtherLabs} from './lab-choice';
 import {describeServers} from './own-servers';
 import type {OwnServers} from './own-servers';
-import {optimizeLittle} from '../host/inline-little';
+import {inlineLittle} from '../host/inline-little';
 import type {Subject} from '../scenario/subject';
 import {removeNow} from '../system/remove-folder.js';
 import {makeTemporaryFolder} from '../system/temporary-folder';
@@ -53,7 +53,7 @@ const WORTH = 'This is evidence, and never points: real time does not repeat, no
 export async function checkCluster(
   chosen: CheckChosen, kind: CheckKind = ONE_CLUSTER,
 ): Promise<never> {
-  optimizeLittle();
+  inlineLittle();
   const {subject, own, seed} = chosen;
   const folder = makeTemporaryFolder('flotilla-check-');
   const interrupts = new Interrupts(() => undefined).listen();

@@ -3,7 +3,7 @@
  *
  * An entry holds a module's JavaScript and the bytecode of all functions that one process has run.
  * It is written when that process ends. Its key covers the text, Node.js and V8's flags, so copies
- * of a file share one entry, except on Node.js 20.
+ * of a file share one entry.
  * Promises: a module runs as Node.js would run it. An entry that V8 rejects is made again.
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
  */
@@ -17,8 +17,6 @@ const {useCacheEntry, writeCacheFile} = require('./cache-file.js');
 const HEAD = '(function(exports,require,module,__filename,__dirname){';
 /** An entry begins with the number of bytes of its JavaScript, or 0 if its reader has that text. */
 const LENGTH_BYTES = 4;
-/** On Node.js 20, stacks name the file from which the bytecode was first made. */
-const IS_BOUND_TO_PATH = Number.parseInt(process.versions.node, 10) < 22;
 
 /**
  * @typedef {object} PrivateLoader Node's types leave out these members of `Module`.
@@ -49,7 +47,7 @@ class CodeCache {
   run(module, inputs, makeCode) {
     const {filename: file} = module;
     const engine = `bytecode ${process.version} ${cachedDataVersionTag()}`;
-    const entry = this.#fileFor([engine, IS_BOUND_TO_PATH ? file : '', ...inputs]);
+    const entry = this.#fileFor([engine, ...inputs]);
     let script = readScript(entry, file, makeCode);
     if (script === undefined) {
       const body = makeCode();
@@ -133,4 +131,4 @@ function newScript(code, filename, cachedData) {
   return new vm.Script(code, {filename, columnOffset: -HEAD.length, cachedData});
 }
 
-module.exports = {CodeCache, IS_BOUND_TO_PATH};
+module.exports = {CodeCache};

@@ -3,7 +3,7 @@
  *
  * Read next: ask-submission.ts; ../grader/sandbox/kept-sandbox.ts.
  */
-import {optimizeLittle} from '../../host/inline-little';
+import {inlineLittle} from '../../host/inline-little';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {KeptSandbox} from '../grader/sandbox/kept-sandbox';
 import {openSandbox} from '../grader/sandbox-tier';
@@ -26,7 +26,7 @@ export async function askClass(
   submissions: readonly Submission[],
   {jobs, onAsked, sandbox: sandboxOptions = {require: true}, ...wanted}: ClassToAsk,
 ): Promise<readonly AskedAbout[]> {
-  optimizeLittle();
+  inlineLittle();
   const all: AskedAbout[] = [];
   const code = new MarkedClass(submissions);
   const waiting = [...submissions.entries()];

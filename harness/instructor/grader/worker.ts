@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {optimizeLittle} from '../../host/inline-little';
+import {inlineLittle} from '../../host/inline-little';
 import {definedFields} from '../../host/json';
 import {saveCodeCache} from '../../host/register.js';
 import {allLabs} from '../../scenario/labs';
@@ -48,7 +48,7 @@ interface Started extends WorkerStart {
 }
 
 function serve(): void {
-  optimizeLittle();
+  inlineLittle();
   let started: Started | undefined;
   process.on('message', (message: WorkerStart | WorkerTask | ControlTask) => {
     if (message.kind === 'start') {

@@ -7,7 +7,7 @@
 import {reporters as Reporters} from 'mocha';
 import {executionAsyncId} from 'node:async_hooks';
 import {inspect} from 'node:util';
-import {INLINE_LITTLE, OPTIMIZE_LATE, setV8Flags} from '../../host/inline-little';
+import {INLINE_LITTLE, ifV8IsKnown, setV8Flags} from '../../host/inline-little';
 import {toKitPath} from '../../parts/kit-files';
 import type {PlainTest} from '../../report/plain-test';
 import {loadedMocha} from '../../runner/mocha-run';
@@ -15,12 +15,11 @@ import {loadedMocha} from '../../runner/mocha-run';
 /** A larger process takes no further file, because it is slow to start other programs. */
 const MEMORY_BYTES_MAX = 700 * 2 ** 20;
 
-/** These flags do on Node.js 24 what `OPTIMIZE_LATE` does on 20. V8 complains of unknown ones. */
-const OPTIMIZE_LATE_ON_24: readonly string[] = process.versions.node.startsWith('24.')
-  ? ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'] : [];
+/** Most code of a spec file runs only a few thousand times. */
+const OPTIMIZE_LATE =
+  ifV8IsKnown(['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000']);
 /** Other files keep the other cores busy, so V8's helper threads take time away from them. */
-const V8_FLAGS: readonly string[] =
-  [INLINE_LITTLE, ...OPTIMIZE_LATE, ...OPTIMIZE_LATE_ON_24, '--no-parallel-scavenge'];
+const V8_FLAGS: readonly string[] = [INLINE_LITTLE, ...OPTIMIZE_LATE, '--no-parallel-scavenge'];
 
 /** What crosses: an error is not plain data. */
 export interface SentTest extends Omit<PlainTest, 'error'> {

@@ -1,12 +1,12 @@
 /**
  * Lists the members of the built-ins that a box can reach, on the Node.js that runs this file.
  *
- * fixtures/node-20-built-ins.json holds the result on Node.js 20.
+ * fixtures/node-22-built-ins.json holds the result on Node.js 22.13.
  */
 const GLOBALS = [
   'Array', 'ArrayBuffer', 'BigInt', 'Boolean', 'Buffer', 'DataView', 'Date', 'Error', 'Function',
-  'JSON', 'Map', 'Math', 'Number', 'Object', 'Promise', 'Reflect', 'RegExp', 'Set', 'String',
-  'Symbol', 'TextDecoder', 'TextEncoder', 'Uint8Array', 'WeakMap', 'WeakSet',
+  'Iterator', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Promise', 'Reflect', 'RegExp', 'Set',
+  'String', 'Symbol', 'TextDecoder', 'TextEncoder', 'Uint8Array', 'WeakMap', 'WeakSet',
 ];
 const MODULES = ['assert', 'buffer', 'events', 'util'];
 
@@ -17,7 +17,6 @@ export function listBuiltIns(): Record<string, readonly string[]> {
     ...MODULES.map(name => [name, process.getBuiltinModule(name)!] as const),
     ['util.types', process.getBuiltinModule('util').types],
     ['TypedArray', Object.getPrototypeOf(Uint8Array) as object],
-    ['Iterator', (Reflect.get(globalThis, 'Iterator') as object | undefined) ?? function () {}],
   ];
   const prototypes = owners.filter(([, owner]) => typeof owner === 'function').map(
     ([name, owner]) => [`${name}.prototype`, Reflect.get(owner, 'prototype') as object] as const);

@@ -16,14 +16,14 @@ function inOwner(owner: string, names: readonly string[]): readonly string[] {
 }
 
 describe('a newer built-in', () => {
-  it('is known to the kit, if this Node.js has it and Node.js 20 does not', () => {
-    const file = path.join(__dirname, 'fixtures/node-20-built-ins.json');
-    const ofNode20 = JSON.parse(fs.readFileSync(file, 'utf8')) as Record<string, string>;
+  it('is known to the kit, if this Node.js has it and Node.js 22.13 does not', () => {
+    const file = path.join(__dirname, 'fixtures/node-22-built-ins.json');
+    const ofNode22 = JSON.parse(fs.readFileSync(file, 'utf8')) as Record<string, string>;
     const known = new Set([
-      ...Object.entries(ofNode20).flatMap(([owner, names]) => inOwner(owner, names.split(' '))),
+      ...Object.entries(ofNode22).flatMap(([owner, names]) => inOwner(owner, names.split(' '))),
       ...Object.entries(UNEVEN_FUNCTIONS).flatMap(([owner, rows]) =>
         inOwner(owner, Object.keys(rows))),
-      ...POLYFILLS.keys(), 'Iterator.prototype.constructor',
+      ...POLYFILLS.keys(),
     ]);
     const here = Object.entries(listBuiltIns()).flatMap(([owner, names]) => inOwner(owner, names));
     expect(here.filter(name => !known.has(name))).to.deep.equal([]);

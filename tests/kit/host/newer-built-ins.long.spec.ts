@@ -36,7 +36,7 @@ describe('a newer built-in', () => {
     expect(Object.keys(USES)).to.include.members([...POLYFILLS.keys()]);
   });
 
-  for (const name of casesToTest({usual: ['JSON.isRawJSON'], full: Object.keys(USES)})) {
+  for (const name of casesToTest({usual: ['Iterator.zip'], full: Object.keys(USES)})) {
     it(`works if the code uses no other one: ${name}`, async () => {
       const host = new ProcessHost();
       const text = `export async function run() { return ${USES[name]}; }`;
@@ -99,7 +99,8 @@ describe('a feature that depends on the version of Node.js', () => {
         await expectRunOrWithheld(`\`${owner}.${name}\``, `${owner}.${name}()`);
       }
     }
-    await expectRunOrWithheld('partialDeepStrictEqual', 'assert.strict.partialDeepStrictEqual()');
+    await expectRunOrWithheld('assert.Assert', 'assert.strict.Assert()');
+    await expectRunOrWithheld('assert.CallTracker', 'assert.strict.CallTracker()');
   });
 
   it('does the same for a regular expression, however it is made', async () => {

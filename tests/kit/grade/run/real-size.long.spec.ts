@@ -16,7 +16,7 @@ const SCENARIOS = [81, 106, 106, 54, 106, 74, 335];
 const STUDENTS = bySize({usual: 30, full: 400});
 /** The program itself holds 20 MB, and a whole submission takes 0.6 MB. */
 const HELD_MEGABYTES_MOST = 20 + 0.25 * STUDENTS;
-/** Some 250 with Node.js 20, and 100 more with later ones, which keep more room for new objects. */
+/** A run takes some 350, of which 100 are room that Node.js keeps for new objects. */
 const MEGABYTES_MOST = 450;
 
 const NAMES = Array.from({length: STUDENTS}, (_, n) => `student-${String(n).padStart(4, '0')}`);

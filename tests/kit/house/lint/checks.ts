@@ -8,7 +8,7 @@ import {execFile} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder} from '../../../../harness/host/folders.js';
-import {INLINE_LITTLE, OPTIMIZE_LATE} from '../../../../harness/host/inline-little';
+import {INLINE_LITTLE} from '../../../../harness/host/inline-little';
 import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
 import {readCacheFile, writeCacheFile} from '../../../../harness/system/cache-file.js';
@@ -123,7 +123,7 @@ export function checkEslintOptions(words: readonly string[]): Promise<string> {
 function runEslint(words: readonly string[], kit: string): Promise<string> {
   return failureOutput(process.execPath, [
     // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
-    '--max-semi-space-size=64', INLINE_LITTLE, ...OPTIMIZE_LATE,
+    '--max-semi-space-size=64', INLINE_LITTLE,
     path.join(packageFolder('eslint'), 'bin/eslint.js'), ...words,
   ], kit);
 }
