@@ -10,6 +10,8 @@ import Module, {createRequire} from 'node:module';
 import path from 'node:path';
 import {inspect} from 'node:util';
 import {refuseMisspelledImport} from '../host/import-advice';
+import {patchResolve, patchTypeScriptLoading} from '../host/loader-patches.js';
+import type {LoadFile} from '../host/loader-patches.js';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {compile, mapStacksBy, root} from '../host/register.js';
 import {RunningProgram, asProgram, refuseTopLevelAwait} from '../host/top-level-await';
@@ -26,21 +28,14 @@ const FOREIGN_FRAMES = /\n +at .*(node:|[\\/](harness|node_modules)[\\/]).*?(?=(
 const FRAMES_KEPT = 20;
 const KIT_FOLDERS = ['harness', 'node_modules'].map(name => path.join(root, name, path.sep));
 
-type Importer = object;
-interface Loader {
-  _resolveFilename(request: string, importer: Importer, ...others: readonly unknown[]): string;
-}
-
 interface Compiling {
   _compile(code: string, file: string): unknown;
 }
 
 function leadImportsTo(solution: string): void {
-  const loader = require('node:module') as Loader;
-  const resolve = loader._resolveFilename.bind(loader);
   const filename = path.join(root, 'package.json');
   const kit = {id: filename, filename, paths: createRequire(filename).resolve.paths('chai') ?? []};
-  loader._resolveFilename = (request, importer, ...others) => {
+  patchResolve(resolve => (request, importer, ...others) => {
     const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
     const file = path.join(solution, `${name}.ts`);
     if (name !== undefined && fs.existsSync(file)) return file;
@@ -53,17 +48,16 @@ function leadImportsTo(solution: string): void {
       if (/^\.|^\w:|^[\\/]/.test(request)) throw error;
       return resolve(request, kit);
     }
-  };
+  });
 }
 
 /** Node.js would take such a file for an ES module, and advise `import()`. */
 function refuseAwaitWhenLoading(): void {
-  const load = require.extensions['.ts']!;
-  require.extensions['.ts'] = Object.assign((loaded: NodeJS.Module, file: string): unknown => {
+  patchTypeScriptLoading(load => Object.assign<LoadFile, LoadFile>((loaded, file) => {
     const isOfKit = KIT_FOLDERS.some(folder => file.startsWith(folder));
     if (!isOfKit) refuseTopLevelAwait(compile(file), file);
     return load(loaded, file);
-  }, load);
+  }, load));
 }
 
 async function runProgram(file: string): Promise<void> {

@@ -11,12 +11,12 @@ import path from 'node:path';
 import {formatWithOptions, isDeepStrictEqual, types} from 'node:util';
 import vm from 'node:vm';
 import {listFilesDeep, listFolder} from '../system/folder-entries';
+import {patchResolve} from './loader-patches.js';
 import {runInRealm} from './realm';
 import {cachedOnDisk, compile, isDebugged, mapStacksBy, root} from './register.js';
 import type {EventLoop, Files, KitModules, Notes, Scripts, Surroundings} from './surroundings';
 
 type Hooks = NodeJS.Dict<(module: Module, file: string) => void>;
-type Resolve = (name: string, parent?: {filename?: string}, ...rest: unknown[]) => string;
 
 const fileSystem = Object.freeze<Files>({
   isFile: place => fs.existsSync(place) && fs.statSync(place).isFile(),
@@ -40,12 +40,8 @@ const kitModules = Object.freeze<KitModules>({
   loading: () => Object.values(require.cache)
     .flatMap(module => (module?.loaded === false ? module.filename : [])),
   resolve: (name, importer) => Module.createRequire(importer).resolve(name),
-  redirect(find) {
-    const resolve = Reflect.get(Module, '_resolveFilename') as Resolve;
-    const redirected: Resolve = (name, parent, ...rest) =>
-      find(name, parent?.filename ?? '') ?? resolve.call(Module, name, parent, ...rest);
-    Reflect.set(Module, '_resolveFilename', redirected);
-  },
+  redirect: find => patchResolve(resolve => (name, importer, ...others) =>
+    find(name, importer?.filename ?? '') ?? resolve(name, importer, ...others)),
   ofNode: name => process.getBuiltinModule(`node:${name}`),
   findMissingName(testFile, nameTestCode) {
     const loaded = require('./test-imports.js') as typeof import('./test-imports.js');

@@ -6,8 +6,8 @@
  */
 'use strict';
 const fs = require('node:fs');
-const Module = require('node:module');
 const path = require('node:path');
+const {patchTypeScriptLoading} = require('./loader-patches.js');
 
 const outputs = new Map();
 const mappedCodeMakers = new Map();
@@ -30,7 +30,7 @@ function codeWithSourceMap(file) {
   return mappedCodeMakers.get(file)?.() ?? outputs.get(file) ?? '';
 }
 
-Module._extensions['.ts'] = (module, file) => module._compile(compile(file), file);
+patchTypeScriptLoading(() => (module, file) => module._compile(compile(file), file));
 
 /** Reading source maps takes as long to load as all boxes, and many processes never see a stack. */
 Error.prepareStackTrace = (error, frames) => {

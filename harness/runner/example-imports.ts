@@ -6,11 +6,11 @@
  * Read next: example-hooks.ts; solution-imports.ts.
  */
 import fs from 'node:fs';
-import Module from 'node:module';
 import path from 'node:path';
 import {builtin} from '../host/box-builtins';
 import {SINON} from '../host/box-packages';
 import {refuseMisspelledImport} from '../host/import-advice';
+import {patchRequire} from '../host/loader-patches.js';
 import type {Subject} from '../scenario/subject';
 import {isLabExample} from './lab-examples';
 import {findSolutionFile} from './solution-imports';
@@ -36,8 +36,7 @@ export class ExampleImports {
   constructor() {
     const load = this.load.bind(this);
     const isTested = this.isTested.bind(this);
-    const {require: requireByNode} = Module.prototype as NodeJS.Module;
-    Module.prototype.require = function require(this: NodeJS.Module, request: string): unknown {
+    patchRequire(requireByNode => function require(request) {
       // Sinon's build in one file loads much faster than its hundred files.
       if (request === 'sinon' && isLabExample(this.filename)) {
         return requireByNode.call(this, SINON);
@@ -48,7 +47,7 @@ export class ExampleImports {
       if (!LED_IMPORT.test(request)) return requireByNode.call(this, request);
       const loadModule = (): object => load(request, requireByNode.bind(this) as Load);
       return isLabExample(this.filename) ? loadOnUse(loadModule) : loadModule();
-    };
+    });
   }
 
   beginTest(subject: Subject): void {

@@ -6,11 +6,11 @@
  * A rejected promise that nobody awaits fails its test (unit-test-rejections.ts).
  * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
  */
-import Module from 'node:module';
 import path from 'node:path';
 import type {RootHookObject} from 'mocha';
 import {cachedCounters} from '../host/instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from '../host/instrumenter/insertion';
+import {patchCompile} from '../host/loader-patches.js';
 import {isDebugged, mapStacksBy, root} from '../host/register.js';
 import {WorkLimit} from '../host/work-limit';
 import type {ExceededLimit} from '../host/work-limit';
@@ -31,10 +31,6 @@ const TIMEOUT_MS = 10_000;
 /** Reading the clock or the stack costs more than most turns. */
 const TURNS_PER_LOOK = 100;
 const HARNESS = path.join(root, 'harness', path.sep);
-
-interface Compiling {
-  _compile(code: string, file: string, ...others: readonly unknown[]): unknown;
-}
 
 interface UnitTestHooks extends RootHookObject {
   readonly beforeAll: Mocha.Func;
@@ -170,12 +166,10 @@ function isStudents(file: string): boolean {
 /** The counters go in last, after nyc's, as they do in a box. */
 function countWhenLoading(): void {
   Object.defineProperty(globalThis, WORK, {value: limit, configurable: true});
-  const modules = Module.prototype as NodeJS.Module & Compiling;
-  const {_compile: compile} = modules;
-  modules._compile = function compileCounted(code, file, ...others) {
+  patchCompile(compile => function compileCounted(code, file, ...others) {
     const isCounted = file.endsWith('.ts') && isStudents(file) && !isTestSource(file);
     return compile.call(this, isCounted ? withCounters(code, file) : code, file, ...others);
-  };
+  });
 }
 
 function withCounters(code: string, file: string): string {
