@@ -9,6 +9,8 @@ import {root} from '../../../harness/host/register.js';
 import {listFilesDeep} from '../../../harness/system/folder-entries';
 
 const REQUIRED = '>=26';
+const INSTALLING_FOLDERS =
+  ['.devcontainer', '.github', 'docs/examples', 'harness/instructor/reports/formats/gradescope'];
 /** Finds the major version in a workflow, a Docker image's tag or a shell script. */
 const INSTALLED = /(?:node[-_]version[:=] ?'?|node: \['|node:(?:\d-)?)(\d\d)\b/g;
 
@@ -78,7 +80,7 @@ describe('the version of Node.js', () => {
   });
 
   it('is the same in every file that installs it', () => {
-    const files = ['.devcontainer', '.github', 'docs/examples', 'harness/instructor/reports/formats']
+    const files = INSTALLING_FOLDERS
       .flatMap(folder => listFilesDeep(path.join(root, folder)).map(file => `${folder}/${file}`));
     const installs = files.flatMap(file =>
       [...read(file).matchAll(INSTALLED)].map(([, major]) => ({file, major})));
