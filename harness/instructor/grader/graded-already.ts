@@ -11,7 +11,7 @@ import {HandIns} from '../journal/hand-ins';
 import {journalsIn} from '../journal/journal';
 import {runDigestOf} from '../model/policy';
 import type {SandboxIdentity} from '../model/sandbox-identity';
-import {keyOf, keysDone} from './known';
+import {keyOf, keysDone, withoutOverruled} from './known';
 import {digestsOfRun, labsOfSubmission, policyForWorkers} from './run-line';
 import {findDeno} from './sandbox/deno';
 
@@ -38,8 +38,10 @@ export function isGradedAlready(options: ClassOptions): (name: string, taken: Ta
   const by = {kitDigest: today.kitDigest, runDigest: runDigestOf(policyForWorkers(options))};
   const standIns = policy.standIns !== false;
   const sandboxes = listPossibleSandboxes(options);
+  const handInsOf = withoutOverruled(known);
   return (name, {digest}) => {
-    const done = keysDone(known.of(name), {labs: labsOfSubmission(name, options), standIns, today});
+    const labs = labsOfSubmission(name, options);
+    const done = keysDone(handInsOf(name), {labs, standIns, today});
     return sandboxes.some(sandbox => done.includes(keyOf(digest, {...by, ...sandbox})));
   };
 }

@@ -5,9 +5,11 @@
  */
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
-import type {Grading, HandIn} from '../journal/hand-ins';
+import {groupedBy} from '../../system/grouped-by';
+import {gradingThatStands} from '../journal/former-versions';
+import type {Grading, HandIn, HandIns} from '../journal/hand-ins';
 import type {Stated} from '../journal/journal';
-import {hasSameTests} from '../journal/same-tests';
+import {hasSameTests, hasSameTestsAndSeeds} from '../journal/same-tests';
 import type {KitDigests} from '../journal/same-tests';
 import type {LabFound} from '../model/found';
 import type {Grade} from '../model/grade';
@@ -58,6 +60,33 @@ export function keysDone(
   const isDone = ([, known]: readonly [string, ReadonlySet<number>]): boolean =>
     labs.every(lab => known.has(lab));
   return [...refused, ...[...done].filter(isDone).map(([key]) => key)];
+}
+
+/**
+ * Returns a function that lists a submission's hand-ins, without their overruled labs.
+ *
+ * The same files may have a later grading by other tests under another name. That grading counts if
+ * both names are one student's. Owners are not settled before a run, so every name is considered.
+ */
+export function withoutOverruled(known: HandIns): (submission: string) => readonly HandIn[] {
+  const handInsByDigest = groupedBy(known.all, ({digest}) => digest);
+  return submission => known.of(submission).map(handIn => {
+    const rivals = handInsByDigest.get(handIn.digest)!;
+    return {...handIn, labs: handIn.labs.filter(({lab}) => !isOverruled(handIn, lab, rivals))};
+  });
+}
+
+/** Whether the grading that stands for these files, among `all`, had other tests or seeds. */
+export function isOverruled(
+  {digest, grading}: HandIn, lab: number, all: readonly HandIn[],
+): boolean {
+  const ofSameFiles = all.filter(other => other.digest === digest);
+  const isAlike = (other: Grading): boolean => hasSameTestsAndSeeds(lab, grading!, other);
+  // Many students may hand in the untouched skeleton, and then sorting would take long.
+  if (ofSameFiles.every(other => other.grading === undefined || isAlike(other.grading))) {
+    return false;
+  }
+  return !isAlike(gradingThatStands(lab, ofSameFiles, true)!.grading);
 }
 
 /** Returns the key that today's kit would give to this grading of a lab, if it still holds. */

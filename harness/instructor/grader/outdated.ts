@@ -8,16 +8,15 @@ import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from '../points/class-grades';
-import {gradingThatStands} from '../journal/former-versions';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
 import {labInputsKey} from '../journal/lab-inputs';
-import {hasSameTests, hasSameTestsAndSeeds} from '../journal/same-tests';
+import {hasSameTests} from '../journal/same-tests';
 import type {KitDigests} from '../journal/same-tests';
 import {runDigestOf} from '../model/policy';
 import type {Policy} from '../model/policy';
 import {withLabDigests} from './kit-digest';
-import {isComplete} from './known';
+import {isComplete, isOverruled} from './known';
 import {nameList} from '../people/name-list';
 
 export interface Today {
@@ -72,12 +71,6 @@ export function notesOnOutdated(
   });
   return [...byRemedy].map(([remedy, own]) =>
     `${remedy}: ${nameList([...new Set(own.map(({handIn}) => handIn.submission))])}`);
-}
-
-/** The same files may have a later grading by other tests under another name, and that counts. */
-function isOverruled({digest, grading}: HandIn, lab: number, all: readonly HandIn[]): boolean {
-  const standing = gradingThatStands(lab, all.filter(other => other.digest === digest), true);
-  return !hasSameTestsAndSeeds(lab, grading!, standing!.grading);
 }
 
 function isCurrent(
