@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {root} from '../../../harness/host/register.js';
 import {tasksOf} from '../../../harness/instructor/grader/engine/tasks';
 import {kitDigest} from '../../../harness/instructor/grader/kit-digest';
 import {digestFrom} from '../../../harness/instructor/grader/verdicts/spec-digest';
@@ -74,6 +75,21 @@ describe('a course\'s own tests', () => {
     expect(changed('1-log/notes.md')).to.deep.equal([false, false, false]);
     expect(changed('shared/rows.json')).to.deep.equal([true, true, false]);
     expect(changed('hidden/1-log/secret.spec.ts')).to.deep.equal([true, false, true]);
+  });
+
+  it('have the same digest on Windows, with the kit\'s files that they reach', () => {
+    courseWith(TESTS);
+    const specs = [path.join(root, 'tests/1-log/log-script.ts')];
+    const digest = digestFrom(specs);
+    const {relative, sep} = path;
+    Object.assign(path, {
+      sep: '\\', relative: (from: string, to: string) => relative(from, to).replaceAll(sep, '\\'),
+    });
+    try {
+      expect(digestFrom(specs)).to.equal(digest);
+    } finally {
+      Object.assign(path, {relative, sep});
+    }
   });
 
   it('go to students with the files that they need, and no others', () => {

@@ -13,7 +13,7 @@ import path from 'node:path';
 import {root} from '../../../host/register.js';
 import {digestKitFiles} from '../../../parts/build';
 import {importedNames, namesImportedByText} from '../../../parts/imports';
-import {isScript, liesIn} from '../../../parts/kit-files';
+import {isScript, liesIn, toKitPath} from '../../../parts/kit-files';
 import {
   courseTestName, courseTestsFolder, listCourseTests, resolveCourseImport,
 } from '../../../scenario/course-tests';
@@ -56,7 +56,7 @@ export function digestFrom(specs: readonly string[]): string {
   // A course folder may be moved, so its files go by their names within it.
   const named = [...textsByFile].map(([file, text]) => {
     const own = courseTestName(file);
-    return `${own === undefined ? path.relative(root, file) : `course:${own}`}\0${text}\0`;
+    return `${own === undefined ? toKitPath(file) : `course:${own}`}\0${text}\0`;
   });
   for (const entry of named.sort()) hash.update(entry);
   hash.update(describeCourseImports(textsByFile));
