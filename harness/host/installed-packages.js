@@ -12,7 +12,7 @@ const {packageFolder} = require('./folders.js');
 
 /** @param {readonly string[]} names all that the kit depends on, unless given. */
 function refuseMissingPackages(names = dependencies()) {
-  const missing = names.find(name => !fs.existsSync(path.join(packageFolder(name), 'package.json')));
+  const missing = names.find(name => !hasPackage(packageFolder(name)) && !isStudentsTool(name));
   if (missing === undefined) return;
   // A stream may still hold the line when the process exits; this does not.
   fs.writeSync(2, `flotilla: the package ${missing} is not installed. Run "npm ci" in ${root}, ` +
@@ -24,10 +24,38 @@ function refuseMissingPackages(names = dependencies()) {
 function warnOfOtherVersions() {
   const {flotilla = {}, dependencies: wanted} = readPackage(root);
   if (flotilla.role !== 'student') return;
-  const other = Object.keys(wanted)
-    .find(name => !wanted[name].endsWith(readPackage(packageFolder(name)).version));
+  const other = Object.keys(wanted).find(name =>
+    !isInstalled(name, wanted[name]) && !isStudentsTool(name));
   if (other === undefined) return;
   fs.writeSync(2, `flotilla: this release needs another version of ${other}. Run "npm ci"\n`);
+}
+
+/**
+ * @param {string} name
+ * @param {string} wanted
+ */
+function isInstalled(name, wanted) {
+  const folder = packageFolder(name);
+  return hasPackage(folder) && wanted.endsWith(readPackage(folder).version);
+}
+
+/**
+ * npm lists a tool among the dependencies if a student installs it without -D.
+ * @param {string} name
+ */
+function isStudentsTool(name) {
+  try {
+    const {packageText} = JSON.parse(fs.readFileSync(path.join(root, '.release.json'), 'utf8'));
+    return !Object.hasOwn(JSON.parse(packageText).dependencies, name);
+  } catch {
+    // The kit itself has no record of a release, and it needs all its dependencies.
+    return false;
+  }
+}
+
+/** @param {string} folder */
+function hasPackage(folder) {
+  return fs.existsSync(path.join(folder, 'package.json'));
 }
 
 function dependencies() {

@@ -1,53 +1,54 @@
-/** The kit before `npm ci` has finished: one line, and no stack. */
+/** The checks at a command's start judge the release's packages, and no tool of a student's. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {writeFilesInto} from '../../../harness/system/write-files';
 
-const {dependencies} = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')) as
-  {dependencies: Record<string, string>};
+const RELEASED = {flotilla: {role: 'student'}, dependencies: {needed: '1.0.0'}};
+const CHECKS = `const checks = require('./harness/host/installed-packages.js');
+  checks.refuseMissingPackages();
+  checks.warnOfOtherVersions();`;
 
-describe('a kit whose packages are not all installed', () => {
-  let folder = '';
-
+describe('a copy whose student has installed a tool without -D', () => {
+  let copy: string;
   beforeEach(() => {
-    folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bare-')));
-    fs.copyFileSync(path.join(root, 'package.json'), path.join(folder, 'package.json'));
-    for (const room of ['harness/host', 'harness/system', 'harness/cli']) {
-      copyFolder(path.join(root, room), path.join(folder, room));
+    copy = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-packages-')));
+  });
+  afterEach(() => removeFolder(copy));
+
+  function checkWith(installed: Record<string, string>): string {
+    const files = {
+      '.release.json': {packageText: JSON.stringify(RELEASED)},
+      'package.json': {...RELEASED, dependencies: {formatter: '^3.0.0', needed: '1.0.0'}},
+      ...Object.fromEntries(Object.entries(installed)
+        .map(([name, version]) => [`node_modules/${name}/package.json`, {version}])),
+    };
+    writeFilesInto(copy, new Map(
+      Object.entries(files).map(([name, value]) => [name, Buffer.from(JSON.stringify(value))])));
+    for (const folder of ['harness/host', 'harness/system']) {
+      fs.cpSync(path.join(root, folder), path.join(copy, folder),
+        {recursive: true, filter: file => !file.endsWith('.ts')});
     }
-  });
-  afterEach(() => { removeFolder(folder); });
+    return spawnSync(process.execPath, ['-e', CHECKS], {cwd: copy, encoding: 'utf8'}).stderr;
+  }
 
-  const install = (name: string): void => {
-    const from = path.join(root, 'node_modules', name);
-    const to = path.join(folder, 'node_modules', name);
-    fs.mkdirSync(path.dirname(to), {recursive: true});
-    fs.symlinkSync(from, to, 'junction');
-  };
-  const said = (): object => {
-    const program = path.join(folder, 'harness/cli/flotilla.js');
-    const {status, stdout, stderr} = spawnSync(process.execPath, [program, 'test', 'log'], {
-      encoding: 'utf8',
-    });
-    return {status, stdout, stderr};
-  };
-  const refusal = (name: string): object => ({
-    status: 2, stdout: '', stderr: `flotilla: the package ${name} is not installed. ` +
-      `Run "npm ci" in ${folder}, and wait until it has finished\n`,
+  it('says nothing if the tool has a later version', () => {
+    expect(checkWith({formatter: '3.1.0', needed: '1.0.0'})).to.equal('');
   });
 
-  it('says so if there are none', () => {
-    expect(said()).to.deep.equal(refusal('typescript'));
+  it('says nothing if the tool is missing', () => {
+    expect(checkWith({needed: '1.0.0'})).to.equal('');
   });
 
-  it('names any that is still missing', () => {
-    const names = Object.keys(dependencies);
-    for (const name of names.slice(0, -1)) install(name);
-    expect(said()).to.deep.equal(refusal(names.at(-1) ?? ''));
+  it('names the release\'s package that has another version', () => {
+    expect(checkWith({formatter: '3.1.0', needed: '0.9.0'})).to.include('version of needed');
+  });
+
+  it('names the release\'s package that is missing', () => {
+    expect(checkWith({})).to.include('the package needed is not installed');
   });
 });
