@@ -9,6 +9,7 @@ import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import {fakePool, printedBy, TrialCourse} from './trial-course';
 
 const OF_LAB_3 = 'course/tests/hidden/3-replication/ours.spec.ts';
+const IMPORT = 'import {a} from \'#solution/checks\';';
 const FAILING_IN_LAB_1 = `import {lab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from './log-script';
 lab(1, 'log', () => section('§5.3', 'ours', () =>
@@ -75,11 +76,24 @@ describe('a course that has graded labs 1 to 3', () => {
   });
 
   it('regrades the lab that imports a file which the course has added and changed', async () => {
-    trial.write('course/skeleton/.released/1/terms.ts', 'import {a} from \'#solution/checks\';');
+    trial.write('course/skeleton/.released/1/terms.ts', IMPORT);
     trial.write('course/skeleton/.released/1/checks.ts', 'export const a = 1;');
     await regrade();
     trial.write('course/skeleton/.released/2/checks.ts', 'export const a = 2;');
     expect(outdated()).to.eql([3]);
+  });
+
+  it('regrades each lab in which an upload needs a changed file that it lacks', async () => {
+    trial.write('course/skeleton/.released/1/terms.ts', IMPORT);
+    trial.write('course/skeleton/.released/1/checks.ts', 'export const a = 1;');
+    trial.write('work/s100/framing.ts', IMPORT);
+    await grade('1-3');
+    trial.write('course/skeleton/.released/2/checks.ts', 'export const a = 2;');
+    expect(outdated()).to.eql([2, 3]);
+    await regrade();
+    expect(outdated()).to.eql([]);
+    trial.write('course/skeleton/.released/3/checks.ts', 'export const a = 3;');
+    expect(outdated()).to.eql([2, 3]);
   });
 
   it('runs nothing if lab 1\'s download comes again after a test for lab 3', async () => {
