@@ -48,9 +48,11 @@ export class HandInProgress {
 
   /** @param typeErrors are those of the files that the grader checks. */
   async save(options: ResultOptions, typeErrors: readonly TypeError[]): Promise<void> {
-    const units = [...this.progress.codeByUnit.keys()].filter(unit => this.isRecorded(unit));
+    const counted = [...this.progress.codeByUnit.keys()].filter(unit => this.isCounted(unit));
+    // A lab's first step may have only direct tests, so only they can show that it is begun.
+    for (const unit of counted) await this.runUngradedTests(unit, options);
+    const units = counted.filter(unit => this.isBegun(unit));
     if (units.length === 0) return;
-    for (const unit of units) await this.runUngradedTests(unit, options);
     const tests = units.flatMap(unit => this.listRunTests(unit));
     const open = tests.filter(test => this.resultsByTest.get(test)!.verdict !== 'passed');
     await this.progress.postpone(open, options);
@@ -63,11 +65,15 @@ export class HandInProgress {
   }
 
   /** The verdicts on a student's program must not give way to those on her unused TypeScript. */
-  private isRecorded(unit: Unit): boolean {
+  private isCounted(unit: Unit): boolean {
+    return this.listRunTests(unit).length > 0 &&
+      this.store.records.get(unit)?.program === undefined;
+  }
+
+  private isBegun(unit: Unit): boolean {
     const results = this.listRunTests(unit).map(test => this.resultsByTest.get(test)!);
-    const isBegun = results.some(({verdict}) => verdict !== 'not written') ||
-      results.length > 0 && this.store.standing(unit).state !== 'waiting';
-    return isBegun && this.store.records.get(unit)?.program === undefined;
+    return results.some(({verdict}) => verdict !== 'not written') ||
+      this.store.standing(unit).state !== 'waiting';
   }
 
   private async runUngradedTests(unit: Unit, options: ResultOptions): Promise<void> {

@@ -77,6 +77,20 @@ describe('the progress after hand-in', () => {
     expect([...openStore().records.keys()].map(({id}) => id)).to.deep.equal(['3']);
   });
 
+  it('leads past a first step that has only direct tests', () => {
+    const unwritten = 'replication.ts';
+    fs.copyFileSync(path.join(root, 'skeleton', unwritten), path.join(mine.path, unwritten));
+    run('hand-in', '3', '4', '--out', mine.path);
+    expect(run('status')).to.match(/Next: Lab 3 . replication, step 3/);
+    expect([...openStore().records.keys()].map(({id}) => id)).to.deep.equal(['3']);
+  });
+
+  it('has no record of a lab that is not begun', () => {
+    fs.cpSync(path.join(root, 'skeleton'), mine.path, {recursive: true});
+    run('hand-in', '--out', mine.path);
+    expect([...openStore().records.keys()].map(({id}) => id)).to.deep.equal([]);
+  });
+
   it('leads to a step that fails', () => {
     edit(mine.path, 'terms.ts', 'state.votedFor = null;', '');
     run('hand-in', '3', '--out', mine.path);
