@@ -295,6 +295,7 @@ export class BoxRunner implements LoadingBox {
 
   private log(line: string): void {
     if (this.dead) return;
+    this.limit.countPrint(line.length);
     const {printed, lastLines} = this;
     printed.lines++;
     printed.characters += Math.min(line.length, LOG_LINE_LIMIT);

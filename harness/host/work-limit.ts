@@ -36,9 +36,9 @@ const STEP_LIMITS: WorkLimits = {countMax: 300_000_000, turnsMax: 100_000};
  * A loop that copies a growing array takes milliseconds for these turns, and minutes for all.
  * Test after test may have a first try, and none fails by it, so that gets even less.
  */
-const FEW: Readonly<Record<FewTurns, WorkLimits>> = {
-  'direct test': {turnsMax: 3_000, countMax: 10_000_000},
-  'first try': {turnsMax: 1_000, countMax: 500_000},
+const FEW: Readonly<Record<FewTurns, WorkLimits & {readonly printedMax: number}>> = {
+  'direct test': {turnsMax: 3_000, countMax: 10_000_000, printedMax: 500_000},
+  'first try': {turnsMax: 1_000, countMax: 500_000, printedMax: 50_000},
 };
 /** A loop that ends within these turns is never stopped early, whatever it counts. */
 const UNCHECKED_TURNS = 100;
@@ -46,6 +46,8 @@ const UNCHECKED_TURNS = 100;
 const CHEAP_TURN_COUNT_MAX = 100;
 /** A loop nears its end as long as the sides of its comparison get closer within these turns. */
 const STALLED_TURNS_MAX = 200;
+/** A loop that has printed too much gets fewer, because printing a log takes a millisecond. */
+const STALLED_PRINTING_TURNS_MAX = 20;
 /** A single loop may also go over all data that the box has been given, this many times. */
 const TURNS_PER_CHARACTER = 2;
 /** Long work makes its data inside the box, and gets the turns for this many characters. */
@@ -84,6 +86,10 @@ export class WorkLimit {
   private isStopped = false;
   /** Each long loop's smallest distance from its end, by the count at which it began. */
   private closestByLoop: Map<number, {distance: number; turns: number}> | undefined;
+  /** The characters that were printed from the count `beganAt` on. They start over at the limit. */
+  private readonly printed = {beganAt: 0, characters: 0};
+  /** A loop that began before this count has printed too much for its few turns. */
+  private floodBeganAt = -1;
   private overdue: {readonly count: number; readonly text: string} | undefined;
 
   /** @param onExceeded is called once in a step, while the student's code is on the stack. */
@@ -130,15 +136,18 @@ export class WorkLimit {
     const few = FEW[this.fewTurns!];
     const used = this.count - beganAt;
     const allowance = this.fewTurns === 'direct test' ? TURNS_PER_CHARACTER * this.characters : 0;
-    if (turns <= few.turnsMax + allowance && used <= few.countMax) return false;
-    if (used <= CHEAP_TURN_COUNT_MAX * turns && this.uncountedAt <= beganAt) return false;
+    const isShort = turns <= few.turnsMax + allowance && used <= few.countMax;
+    const isCheap = used <= CHEAP_TURN_COUNT_MAX * turns && this.uncountedAt <= beganAt;
+    const isFlood = beganAt < this.floodBeganAt;
+    if ((isShort || isCheap) && !isFlood) return false;
     const [left, right] = sides;
     if (typeof left !== 'number' || typeof right !== 'number') return true;
     const distance = Math.abs(left - right);
     this.closestByLoop ??= new Map();
     const closest = this.closestByLoop.get(beganAt);
     const hasStalled = closest !== undefined && !(distance < closest.distance);
-    if (hasStalled) return turns - closest.turns > STALLED_TURNS_MAX;
+    const stalledMax = isFlood ? STALLED_PRINTING_TURNS_MAX : STALLED_TURNS_MAX;
+    if (hasStalled) return turns - closest.turns > stalledMax;
     this.closestByLoop.set(beganAt, {distance, turns});
     return false;
   }
@@ -202,6 +211,17 @@ export class WorkLimit {
     else if (Array.isArray(copy)) this.count += COUNT_PER_ELEMENT * copy.length;
     else this.count += COUNT_PER_FIELD * Object.keys(copy ?? {}).length;
     return copy;
+  }
+
+  /** Prints stay out of `count`, because they must change no grade. */
+  countPrint(characters: number): void {
+    if (this.fewTurns === undefined) return;
+    const {printed} = this;
+    if (printed.characters === 0) printed.beganAt = this.count;
+    printed.characters += characters;
+    if (printed.characters <= FEW[this.fewTurns].printedMax) return;
+    this.floodBeganAt = printed.beganAt;
+    printed.characters = 0;
   }
 
   countError(): void {

@@ -7,13 +7,14 @@
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import vm from 'node:vm';
+import type {Effect} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {countersFor} from '../../../harness/host/instrumenter/counters';
 import {WORK, instrument} from '../../../harness/host/instrumenter/insertion';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {WorkLimit} from '../../../harness/host/work-limit';
-import type {ExceededLimit} from '../../../harness/host/work-limit';
+import type {ExceededLimit, FewTurns} from '../../../harness/host/work-limit';
 import {StudentBoxes} from './student-boxes';
 
 const SLOW: readonly (readonly [what: string, code: string])[] = [
@@ -177,6 +178,45 @@ describe('few turns', () => {
     await boxes.call('S1', 'work').finally(() => host.close());
 
     expect(boxes.printedBy('S1')).to.deep.equal(['done']);
+  });
+});
+
+describe('a loop that prints much', () => {
+  const ENDLESS = 'const log = []; while (sum < 2) { log.push({term: 1, command: "x"});';
+
+  async function listFaults(code: string, fewTurns?: FewTurns) {
+    const host = new InProcessHost();
+    const step = host.step.bind(host);
+    const faults: Effect[] = [];
+    host.step = async batch => {
+      const effects = await step(batch.map(item =>
+        (item.spec && fewTurns ? {...item, spec: {...item.spec, fewTurns}} : item)));
+      faults.push(...effects.flat().filter(({kind}) => kind === 'fault'));
+      return effects;
+    };
+    const boxes = new StudentBoxes({host, id: 'printing', text: program(code)});
+    await boxes.call('S1', 'work').catch(() => undefined).finally(() => host.close());
+    return JSON.stringify(faults);
+  }
+
+  for (const [fewTurns, turnsMax] of [['first try', 150], ['direct test', 300]] as const) {
+    for (const print of ['console.log(log);', 'for (const entry of log) console.log(entry);']) {
+      it(`ends within ${turnsMax} turns in a ${fewTurns}: ${print}`, async () => {
+        const faults = await listFaults(`${ENDLESS} ${print} }`, fewTurns);
+        expect(Number(/ran more than (\d+) times/.exec(faults)?.[1])).to.be.within(100, turnsMax);
+      });
+    }
+  }
+
+  it('goes on while it nears its end, and so does a later loop', async () => {
+    const code = `while (sum < 900) console.log(++sum, 'x'.repeat(2_000));
+      for (const n of Array(900).keys()) console.log(n);`;
+    expect(await listFaults(code, 'first try')).to.equal('[]');
+  });
+
+  it('has all its turns in a graded run', async () => {
+    const code = 'for (const n of Array(5_000).keys()) console.log(n, "x".repeat(2_000));';
+    expect(await listFaults(code)).to.equal('[]');
   });
 });
 
