@@ -3,6 +3,7 @@
  *
  * Files compile to CommonJS, which has no such `await`. So the file's code becomes the body of an
  * async function. Imported files and test files cannot do that, because a box loads them too.
+ * That file's `import()` loads what an import at its top would.
  * Promises: the code keeps its lines.
  * Read next: cli/run-process.ts; site/engine/console/file-loader.ts.
  */
@@ -14,14 +15,23 @@ import {sourceLines, withoutSourceMap} from './source-scan';
 import {scripts} from './surroundings';
 
 const PROGRAM = '$runningProgram';
+const REQUIRE = '$requireOfProgram';
 
 /** The code of `asProgram` returns this function when its module is evaluated. */
 export type ProgramBody = (program: RunningProgram) => Promise<void>;
 
-interface Await {
+interface Found {
   readonly node: AnyNode;
   readonly line: number | null;
 }
+
+interface Waits {
+  /** These stand outside every function. */
+  readonly awaits: readonly Found[];
+  readonly imports: readonly Found[];
+}
+
+const NO_WAITS: Waits = {awaits: [], imports: []};
 
 /**
  * Returns compiled code that runs none of its statements, but returns a `ProgramBody`.
@@ -31,15 +41,25 @@ export function asProgram(compiled: string, file: string): string {
   const code = compiled.replace(/^#!/, '//');
   const body: Probe = {
     start: 0, end: withoutSourceMap(code).length,
-    before: `"use strict";return async ${PROGRAM}=>{`, after: '\n}\n',
+    before: `"use strict";const ${REQUIRE}=require;return async ${PROGRAM}=>{`, after: '\n}\n',
   };
-  const probes = [body, ...findAwaits(code, file).flatMap(lineNotes)];
+  const {awaits, imports} = findWaits(code, file);
+  const probes = [body, ...awaits.flatMap(lineNotes), ...imports.map(asMethodCall)];
   return instrument(withMovedColumns(code, probes), probes);
 }
 
-/** @throws SyntaxError whose stack has only the line of the first `await` outside a function. */
+/**
+ * Refuses an `await` outside a function, and an `import()` of a lab's file.
+ * @throws SyntaxError whose stack has only that line.
+ */
 export function refuseTopLevelAwait(code: string, file: string): void {
-  const [first] = findAwaits(code, file);
+  const {awaits: [first], imports} = findWaits(code, file);
+  const ofLab = imports.find(({node}) => node.type === 'ImportExpression' &&
+    node.source.type === 'Literal' && String(node.source.value).startsWith('#'));
+  if (ofLab !== undefined) {
+    throw withPlace(new SyntaxError('A test file or an imported file cannot use `import()` for ' +
+      'this. Write an import at the top of the file.'), file, ofLab.line);
+  }
   if (first === undefined) return;
   const error = new SyntaxError('In a test file or an imported file, `await` must be inside an ' +
     'async function.');
@@ -68,6 +88,16 @@ export class RunningProgram {
     return withPlace(error, this.file, this.awaitedLine);
   }
 
+  /** The engine's own `import()` cannot load TypeScript, so the file's code calls this one. */
+  importerFor(load: (name: string) => {readonly __esModule?: boolean}): object {
+    return {
+      import: (name: string) => Promise.resolve().then(() => {
+        const loaded = load(name);
+        return loaded.__esModule === true ? loaded : {default: loaded, ...loaded};
+      }),
+    };
+  }
+
   /** The file's code calls this around each `await`. */
   noteLine<Value>(line: number | null, value: Value): Value {
     this.awaitedLine = line;
@@ -81,15 +111,20 @@ function withPlace(error: Error, file: string, line: number | null): Error {
 }
 
 /** A `for await` has no single value to note, so its line stays unknown. */
-function lineNotes({node, line}: Await): readonly Probe[] {
+function lineNotes({node, line}: Found): readonly Probe[] {
   if (node.type !== 'AwaitExpression') return [];
   const note = ({start, end}: AnyNode, noted: number | null): Probe =>
     ({start, end, before: ` ${PROGRAM}.noteLine(${noted},(`, after: '))'});
   return [note(node, null), note(node.argument, line)];
 }
 
-function findAwaits(code: string, file: string): readonly Await[] {
-  if (!/\bawait\b/.test(withoutSourceMap(code))) return [];
+function asMethodCall({node: {start}}: Found): Probe {
+  const before = ` ${PROGRAM}.importerFor(${REQUIRE}).`;
+  return {start, end: start + 'import'.length, before, after: ''};
+}
+
+function findWaits(code: string, file: string): Waits {
+  if (!/\b(?:await|import)\b/.test(withoutSourceMap(code))) return NO_WAITS;
   const {parse} = require('acorn') as typeof import('acorn');
   const lineAt = sourceLines(code);
   let program: AnyNode;
@@ -100,12 +135,27 @@ function findAwaits(code: string, file: string): readonly Await[] {
     });
   } catch (error) {
     refuseSyntax(code, file, lineAt((error as {readonly loc: Position}).loc));
-    return [];
+    return NO_WAITS;
   }
-  return nodesIn(program, node => !isFunction(node))
-    .filter(node => node.type === 'AwaitExpression' || node.type === 'ForOfStatement' && node.await)
-    .sort((a, b) => a.start - b.start)
-    .map(node => ({node, line: lineAt(node.loc!.start)}));
+  const withLines = (nodes: readonly AnyNode[]): readonly Found[] => nodes
+    .toSorted((a, b) => a.start - b.start).map(node => ({node, line: lineAt(node.loc!.start)}));
+  const all = nodesIn(program);
+  const [misread] = withLines(all.filter(takesAwaitForName));
+  if (misread !== undefined) {
+    throw withPlace(new SyntaxError('await is only valid in async functions'), file, misread.line);
+  }
+  const awaits = nodesIn(program, node => !isFunction(node)).filter(node =>
+    node.type === 'AwaitExpression' || node.type === 'ForOfStatement' && node.await);
+  const imports = all.filter(node => node.type === 'ImportExpression');
+  return {awaits: withLines(awaits), imports: withLines(imports)};
+}
+
+/** In a plain function, a script reads `await (x)` as a call, and `await [x]` as an index. */
+function takesAwaitForName(node: AnyNode): boolean {
+  const {callee, object, left, tag} =
+    node as Partial<Record<'callee' | 'object' | 'left' | 'tag', AnyNode>>;
+  const first = callee ?? object ?? left ?? tag;
+  return first?.type === 'Identifier' && first.name === 'await';
 }
 
 /** The engine explains a misplaced `await` better than the parser, but has no line of the file. */

@@ -87,6 +87,8 @@ it('finds a majority', () => expect(majority).to.equal(2));
     'never settles': ['waits.ts', 'await new Promise(() => {});', 'never finishes'],
     'is rejected': ['waits.ts', 'await Promise.reject(new Error("no"));', 'Error: no'],
     'is in a plain function': ['waits.ts', 'function f() { await f(); }', 'only valid in async'],
+    'looks like a call': ['waits.ts', 'function f() { await (f); }', 'only valid in async'],
+    'looks like an index': ['waits.ts', 'const f = () => await [1];', 'only valid in async'],
     'is at the top of a test file': ['waits.test.ts', 'await 1;', 'inside an async function'],
   } as const)) {
     it(`fails with the line of an await that ${what}`, () => {
@@ -95,6 +97,21 @@ it('finds a majority', () => expect(majority).to.equal(2));
       expect(code).to.equal(1);
     });
   }
+
+  it('loads with import() what an import at the top would', () => {
+    const {code, out} = runText('loads.ts', `import {RaftLog} from '#solution/log';
+      const load = (name: string) => import(name);
+      const [log, util] = [await import('#solution/log'), await load('node:util')];
+      console.log(log.RaftLog === RaftLog, util.default.format === util.format, {await: 1}.await);
+      await import('#solution/none').catch(() => console.log('rejected'));`);
+    expect([code, out]).to.deep.equal([0, 'true true 1\nrejected\n']);
+  });
+
+  it('refuses import() of a lab\'s file in a test file, as a box does', () => {
+    const {code, err} = runText('loads.test.ts', '\nit("loads", () => import("#solution/log"));');
+    expect(err).to.include('Write an import at the top').and.include('loads.test.ts:2');
+    expect(code).to.equal(1);
+  });
 
   it('refuses await at the top of an imported file', () => {
     fs.writeFileSync(path.join(mine.path, 'late.ts'), 'export const one = await 1;');

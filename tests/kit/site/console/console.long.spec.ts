@@ -54,6 +54,7 @@ const PROGRAMS_BY_TOPIC = {
     import {setTimeout as sleep} from 'node:timers/promises';
     console.log(await sleep(5, 'slept'));
     for await (const one of [1]) console.log(await (one));
+    console.log(typeof (await import('#solution/log')).RaftLog);
     const clock = sinon.useFakeTimers();
     setTimeout(() => console.log('rang'), 1e6);
     console.log(await clock.tickAsync(1e6));`,
