@@ -301,8 +301,7 @@ export class BoxRunner implements LoadingBox {
     printed.characters += Math.min(line.length, LOG_LINE_LIMIT);
     const hasRoom = printed.lines <= INPUT_LINES_MAX && printed.characters <= INPUT_CHARACTERS_MAX;
     if (hasRoom && this.longWorkLinesLeft-- > 0) return this.keepLine(line);
-    lastLines.push(line);
-    if (lastLines.length <= LAST_LINES_MAX) return;
+    if (lastLines.push(line) <= LAST_LINES_MAX) return;
     lastLines.shift();
     this.omittedLineCount++;
   }
