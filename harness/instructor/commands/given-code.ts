@@ -7,7 +7,7 @@
  */
 import {print} from '../../cli/leave';
 import {readKitFile} from '../../parts/kit-files';
-import {allLabs} from '../../scenario/labs';
+import {allLabs, warmUp} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {isTestSource} from '../../system/source-names';
 import {WrongUse} from '../../system/wrong-use';
@@ -15,13 +15,13 @@ import {counted, escapeControls} from '../../world/text-layout';
 import {filesOf} from '../handout/choice';
 import type {Choice} from '../handout/choice';
 import type {CopyFiles} from '../handout/copy-files';
-import {withImportedFiles} from '../handout/course-skeleton';
+import {isLabFile, withImportedFiles} from '../handout/course-skeleton';
 import type {ChosenSkeleton, OwnSkeleton, SkeletonTexts} from '../handout/own-skeleton';
 import {nameLabs} from '../handout/recoverable-labs';
 import {findSkeletonNews, listLeftToWrite} from '../handout/skeleton-news';
 import type {FileNews, SkeletonFunction} from '../handout/skeleton-news';
 import type {Policy} from '../model/policy';
-import {naming} from '../people/name-list';
+import {nameList, naming} from '../people/name-list';
 import {findTypeErrors, gradeGivenCode} from './given-points';
 import {isAtTerminal, isConfirmed} from './run-checks';
 
@@ -53,6 +53,7 @@ export async function confirmGivenCode(choice: Choice, giving: Giving): Promise<
   const labs = listAffectedLabs(news, texts);
   refuseFinishedLabs(labs.filter(lab => !hasWorkLeft(lab, texts)));
   refuseTypeErrors(await findTypeErrors(texts));
+  await refuseUnfitRevisions(texts, giving.released);
   if (news.length === 0) return;
   print('New for students, from the course\'s skeleton/:');
   for (const line of news.flatMap(describeNews)) print(`  ${escapeControls(line)}`);
@@ -115,6 +116,36 @@ function refuseFinishedLabs(labs: readonly Lab[]): void {
   throw new WrongUse(`${REFUSAL} the course's skeleton/ leaves nothing to write in ${
     nameLabs(labs)}. If you were only trying it, move that work elsewhere. To give students the ` +
     `kit's solution, add --unlock ${labs.map(({number}) => number).join(' ')}`);
+}
+
+/** Students keep an added file's first text, but the grader supplies its newest one. */
+async function refuseUnfitRevisions(texts: SkeletonTexts, released: CopyFiles): Promise<void> {
+  const held = (file: string): string | undefined =>
+    released.get(`skeleton/${file}`)?.toString('utf8') ?? texts.get(file);
+  const revised = [...texts].filter(([file, text]) => !isLabFile(file) && held(file) !== text);
+  if (revised.length === 0) return;
+  const names = nameList(revised.map(([file]) => `skeleton/${file}`));
+  const [inCopy] = await findTypeErrors(selectOwnFiles(texts, held));
+  if (inCopy !== undefined) {
+    throw new WrongUse(`${REFUSAL} students keep their ${names} as first released, so code ` +
+      `that a new lab needs must go into a new file. Their copy would have this error: ${inCopy}`);
+  }
+  const supplied = (file: string): string | undefined =>
+    (isLabFile(file) ? undefined : texts.get(file)) ?? held(file);
+  const [inUpload] = await findTypeErrors(selectOwnFiles(texts, supplied));
+  if (inUpload !== undefined) {
+    throw new WrongUse(`${REFUSAL} ${names} must still fit the files that students have. An ` +
+      `upload that the grader completes would have this error: ${inUpload}`);
+  }
+}
+
+/** Students may also hold files that the course has since taken back. */
+function selectOwnFiles(
+  texts: SkeletonTexts, read: (file: string) => string | undefined,
+): SkeletonTexts {
+  const labFiles = filesOf([warmUp, ...allLabs()]).map(({file}) => file)
+    .filter(file => texts.has(file) || withImportedFiles([file], read).length > 1);
+  return new Map(withImportedFiles(labFiles, read).map(file => [file, read(file) ?? '']));
 }
 
 function refuseTypeErrors([first, ...others]: readonly string[], where = ''): void {

@@ -1,9 +1,11 @@
 /** Tests what a release takes from a course's skeleton/, and what it tells the instructor. */
 import {expect} from 'chai';
+import {confirmGivenCode} from '../../../harness/instructor/commands/given-code';
 import {choose} from '../../../harness/instructor/handout/choice';
 import {withFullComments} from '../../../harness/instructor/handout/full-comments';
 import {OwnSkeleton} from '../../../harness/instructor/handout/own-skeleton';
 import {findSkeletonNews} from '../../../harness/instructor/handout/skeleton-news';
+import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
@@ -92,5 +94,49 @@ describe('the news of a course\'s skeleton', () => {
   it('leave out what students have already', () => {
     const text = LOG.replace(TODO, 'return 0;');
     expect(newsOf(text, new Map([['revised/log.ts', Buffer.from(text)]]))).to.equal(undefined);
+  });
+});
+
+describe('an added file that students have already', () => {
+  let folder: string;
+  beforeEach(() => { folder = makeTemporaryFolder('flotilla-skeleton-'); });
+  afterEach(() => removeFolder(folder));
+
+  const using = (name: string, file: string) =>
+    `import {${name}} from '#solution/checks';\n${name}();\n${readKitFile(`skeleton/${file}`)}`;
+  const exporting = (name: string) => `export function ${name}(): void {}\n`;
+  const FIRST = {'log.ts': using('first', 'log.ts'), 'checks.ts': exporting('first')};
+
+  /** Returns the refusal of a second release, which has these texts of the course. */
+  function refusalOf(texts: Record<string, string>, first: object = FIRST): Promise<string> {
+    const released = new Map(Object.entries(first)
+      .map(([file, text]) => [`skeleton/${file}`, Buffer.from(text)]));
+    const ownSkeleton = new Map(Object.entries(texts));
+    return confirmGivenCode({...choose('1-2'), ownSkeleton},
+      {skeleton: new OwnSkeleton(folder), policy: DEFAULT_POLICY, released, isAgreed: true})
+      .then(() => 'none', String);
+  }
+
+  it('cannot gain a function for a new lab, because students keep the old text', async () => {
+    expect(await refusalOf({
+      ...FIRST, 'checks.ts': exporting('first') + exporting('second'),
+      'network.ts': using('second', 'network.ts'),
+    })).to.match(/students keep their skeleton\/checks\.ts.*new file.*network\.ts:1 TS2305/);
+  });
+
+  it('cannot lose a function, because the grader supplies the new text', async () => {
+    expect(await refusalOf({'checks.ts': exporting('other'), 'log.ts': using('other', 'log.ts')}))
+      .to.match(/still fit the files that students have.*log\.ts:1 TS2305/);
+  });
+
+  it('must fit a released file that the course has taken back', async () => {
+    const network = `import '#solution/checks';\n${readKitFile('skeleton/network.ts')}`;
+    expect(await refusalOf({'checks.ts': exporting('other'), 'network.ts': network}))
+      .to.match(/still fit the files .*log\.ts:1 TS2305/);
+  });
+
+  it('may stop importing another added file', async () => {
+    const first = {...FIRST, 'checks.ts': `import '#solution/deep';\n${FIRST['checks.ts']}`};
+    expect(await refusalOf(FIRST, {...first, 'deep.ts': 'export {};\n'})).to.equal('none');
   });
 });
