@@ -1,8 +1,8 @@
 /**
  * Lists what needs a look in a course as a whole, for `course status` and the class page alike.
  *
- * It compares what is meant (course.json, tests/, pages/, the kit), what is released and what is
- * graded.
+ * It compares what is meant (course.json, tests/, pages/, skeleton/, the kit), what is released and
+ * what is graded.
  * Promises: one line for each matter, however many students it concerns. A matter stays for as long
  * as its cause does. Nothing is written.
  * Read next: result-matters.ts; course-notes.ts; gradebook-matters.ts; flag-matters.ts.
@@ -11,6 +11,7 @@ import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
 import {conflictedCopies, notesOnConflictedFiles, notesOnSize} from '../course-folder/sharing';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
+import {OwnSkeleton} from '../handout/own-skeleton';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
@@ -122,7 +123,8 @@ function findReleaseMatters(course: CourseFolder, grades: ClassGrades): readonly
   const {folder, studentKitFolder, policy} = course;
   try {
     const {sources, unused} = new OwnPages(folder).check();
-    const changes = unreleasedChanges(studentKitFolder, policy, sources);
+    const changes = unreleasedChanges(
+      studentKitFolder, policy, {ownPages: sources, skeleton: new OwnSkeleton(folder)});
     const unreleased = {
       text: `Not released to students yet (run: course release): ${changes.join(' ')}`,
       remedy: IN_TEXT,

@@ -120,7 +120,7 @@ export function readInKit(file: string): Buffer | undefined {
 
 function refuseBrokenFile(file: string, text: string, own: readonly string[]): void {
   const refuse = (fault: string): never => {
-    throw new WrongUse(`nothing was released, because the course's skeleton/${file} ${fault}`);
+    throw new WrongUse(`the course's skeleton/${file} ${fault}`);
   };
   if (CONFLICT_MARK.test(text)) refuse('still has the marks of a conflict: <<<<<<< and >>>>>>>');
   const why = isLabFile(file) ? undefined : whyPassedOver(file);

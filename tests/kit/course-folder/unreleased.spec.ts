@@ -1,8 +1,13 @@
 /** A course is compared with the files that its students have. */
 import {expect} from 'chai';
+import {OwnSkeleton} from '../../../harness/instructor/handout/own-skeleton';
+import {choose} from '../../../harness/instructor/handout/choice';
+import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
 import {unreleasedChanges} from '../../../harness/instructor/commands/unreleased';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';
+import {readKitFile} from '../../../harness/parts/kit-files';
 import {findLab} from '../../../harness/scenario/labs';
 import {dueOn, TrialCourse} from './trial-course';
 
@@ -11,11 +16,13 @@ describe('changes that are not released', () => {
   const changes = (): readonly string[] =>
     unreleasedChanges(trial.open().studentKitFolder, trial.open().policy);
 
-  function releaseLab1(build = buildDigest()): void {
+  function releaseLab1(build = buildDigest(), unlock: string[] = []): void {
     const course = courseFrom(trial.open().policy, [findLab('1')]);
     trial.write('course/student-kit/labs/1-log/lab.ts', '');
     trial.write('course/student-kit/package.json',
-      JSON.stringify({flotilla: {role: 'student', kit: kitVersion(), build, course}}));
+      JSON.stringify({flotilla: {
+        role: 'student', kit: kitVersion(), build, course, handout: {unlock},
+      }}));
   }
 
   beforeEach(() => { trial = new TrialCourse(); });
@@ -33,5 +40,47 @@ describe('changes that are not released', () => {
     trial.edit({labs: {1: {points: 10, due: dueOn(1)}, 2: {due: dueOn(2)}}});
     expect(changes().join('\n'))
       .to.match(/^Lab 1 has changed tests\.\nLab 1 is now due 11 Nov.*\nThe kit is now \S+$/);
+  });
+
+  describe('in the course\'s skeleton', () => {
+    const LOG = readKitFile('skeleton/log.ts');
+    const ITEM = 'Not released to students yet (run: course release): ';
+    const status = () => courseMatters(trial.open(), currentGrades(trial.open()))
+      .map(({text}) => text).filter(text => text.includes('skeleton/'));
+
+    beforeEach(() => {
+      releaseLab1();
+      trial.write('course/skeleton/log.ts', `import '#solution/checks';\n${LOG}`);
+      trial.write('course/skeleton/checks.ts', 'export {};\n');
+    });
+
+    it('share an item with the other changes, until a release has stored them', () => {
+      trial.write('course/student-kit/tests/course/1-log/ours.spec.ts', '');
+      expect(status()).to.deep.equal([`${ITEM}Lab 1 has changed tests. ` +
+        'The file skeleton/log.ts has changed. The file skeleton/checks.ts has changed.']);
+      const skeleton = new OwnSkeleton(trial.open().folder);
+      skeleton.storeReleased(skeleton.chooseFor(choose('1')).texts);
+      expect(status()).to.deep.equal([]);
+      trial.write('course/skeleton/checks.ts', 'export const LIMIT = 3;\n');
+      expect(status()).to.deep.equal(
+        [`${ITEM}Lab 1 has changed tests. The file skeleton/checks.ts has changed.`]);
+    });
+
+    it('leave out an unchanged copy, a file that nothing imports, and a later lab', () => {
+      trial.write('course/skeleton/log.ts', LOG);
+      trial.write('course/skeleton/commit.ts', 'export {};\n');
+      expect(status()).to.deep.equal([]);
+    });
+
+    it('leave out an unlocked lab, also beside one that this kit lacks', () => {
+      releaseLab1(buildDigest(), ['1', '99']);
+      expect(status()).to.deep.equal([]);
+    });
+
+    it('give way to a fault that would stop the release', () => {
+      trial.write('course/skeleton/checks.ts', 'import \'./log\';\n');
+      expect(status()).to.deep.equal(['No release can be made: the course\'s skeleton/checks.ts ' +
+        'imports \'./log\': write \'#solution/log\' instead']);
+    });
   });
 });
