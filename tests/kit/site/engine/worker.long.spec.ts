@@ -110,7 +110,7 @@ function testBundle(shared: Shared): void {
     const {inputs, copy, engine, labs} = shared.built;
     const scripts = engine + labs;
     const outside = inputs.filter(file => !file.startsWith(copy)).map(toKitPath);
-    const allowed = /node_modules\/|^harness\/(site\/engine|player\/commentary)\//;
+    const allowed = /node_modules\/|\/site\/engine\/|^harness\/player\/commentary\//;
     expect(outside.filter(file => !allowed.test(file))).to.deep.equal([]);
     expect([path.basename(copy), root].filter(place => scripts.includes(place))).to.deep.equal([]);
   });
