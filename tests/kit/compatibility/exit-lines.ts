@@ -26,6 +26,7 @@ const WRONG_LINES = [
   'course exam nowhere', 'course forget nobody', 'grade compact nowhere',
   'course withdraw nobody 1', 'course edit 1 --course nowhere', 'course replay nobody',
   'course confirm 4be07a --course nowhere',
+  'course upload 1 --course nowhere', 'course token --course nowhere',
   'course sheet 1 --course nowhere', 'course mark nowhere', 'course compact --course nowhere',
   'course open 1 --course nowhere', 'grade replay nobody --out nowhere',
   'grade history --out nowhere', 'grade undo --out nowhere', 'grade forget nobody --out nowhere',
