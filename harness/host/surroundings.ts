@@ -5,7 +5,7 @@
  * site/engine/worker-surroundings.ts in place of node-surroundings.ts.
  * Read next: node-surroundings.ts; report/output.ts, the same for a run's output.
  */
-import type {PlatformPath} from 'node:path';
+import type nodePath from 'node:path';
 import {surroundings} from './node-surroundings';
 import type {Guard} from './watchdog';
 
@@ -95,7 +95,7 @@ export interface Surroundings {
   /** The kit's folder. */
   readonly root: string;
   readonly path:
-    Pick<PlatformPath, 'basename' | 'dirname' | 'join' | 'relative' | 'resolve' | 'sep'>;
+    Pick<typeof nodePath, 'basename' | 'dirname' | 'join' | 'relative' | 'resolve' | 'sep'>;
   readonly fileSystem: Files;
   readonly kitModules: KitModules;
   readonly scripts: Scripts;

@@ -127,7 +127,7 @@ class RedisClient {
       returnFatalError: error => this.waiting?.reject(error),
     });
     this.socket = net.connect({host: '127.0.0.1', port}).setNoDelay(true);
-    this.socket.on('data', bytes => parser.execute(bytes));
+    this.socket.on('data', (bytes: Buffer) => parser.execute(bytes));
     this.socket.on('error', () => undefined);
     this.socket.on('close', () => this.waiting?.reject(new Error('the connection is over')));
   }

@@ -39,7 +39,7 @@ export function sendPipeline(port: number, pipeline: Pipeline): Promise<Pipeline
     const parser = new RedisParser({
       returnReply: () => count(true), returnError: () => count(false),
     });
-    socket.on('data', bytes => parser.execute(bytes));
+    socket.on('data', (bytes: Buffer) => parser.execute(bytes));
     socket.on('error', () => undefined);
     socket.on('close', end);
     socket.write(requests.join(''));

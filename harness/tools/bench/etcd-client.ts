@@ -55,7 +55,7 @@ export class EtcdClient {
 
   constructor(port: number) {
     this.socket = net.connect({host: '127.0.0.1', port}).setNoDelay(true);
-    this.socket.on('data', bytes => this.read(bytes));
+    this.socket.on('data', (bytes: Buffer) => this.read(bytes));
     this.socket.on('error', () => undefined);
     this.socket.on('close', () => this.waiting?.reject(new Error('the connection is over')));
     const window = Buffer.alloc(6);
