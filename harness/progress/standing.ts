@@ -7,7 +7,6 @@ import type {NotWrittenYet} from '../scenario/outcome';
 import {addPoints, roundPoints, scorePart} from '../scenario/points';
 import type {ScoredTest, StepGain} from '../scenario/points';
 import {findStepOfTitle} from '../scenario/test-step';
-import {groupedBy} from '../system/grouped-by';
 import {filesChangedSince, findNewestRun, listChangesForTest} from './records';
 import type {DigestsByFile, RunNumber, TestRecord, UnitRecord} from './records';
 import {NO_STEP, canStayOpen, findStepNumber} from './units';
@@ -154,7 +153,7 @@ function reviewSteps(
   const outdatedTests: CurrentTest[] = [];
   // The record may be from a release in which the unit had no steps yet.
   const hasPassedAsWhole = passedBefore.includes(NO_STEP);
-  const testsByStep = groupedBy(tests.filter(isCounted), test => test.stepNumber);
+  const testsByStep = Map.groupBy(tests.filter(isCounted), test => test.stepNumber);
   for (const [number, ofStep] of [...testsByStep].sort(([a], [b]) => a - b)) {
     const failures = ofStep.filter(({verdict}) => verdict !== undefined && verdict !== 'passed');
     const currentFailures = failures.filter(test => !hasChanged(test));

@@ -8,7 +8,6 @@
 import {explainUnparsedFile} from '../scenario/broken-file';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {Subject} from '../scenario/subject';
-import {groupedBy} from '../system/grouped-by';
 import type {BrokenFile, FailureParts} from '../world/lab-failure';
 import {counted, wrap} from '../world/text-layout';
 import type {CodeQuote, CodeReader} from './code-quote';
@@ -36,7 +35,7 @@ export function findLoadErrors(
 ): readonly LoadError[] {
   const stopped = results.flatMap(({shown}) => shown.failure?.parts ?? [])
     .filter(({brokenFile}) => brokenFile !== undefined);
-  const errors = [...groupedBy(stopped, loadErrorKey).values()].map((alike): LoadError => {
+  const errors = [...Map.groupBy(stopped, loadErrorKey).values()].map((alike): LoadError => {
     const {claim, hint, brokenFile} = alike[0]!;
     return {claim, ...hint && {hint}, brokenFile: brokenFile!, testCount: alike.length};
   });

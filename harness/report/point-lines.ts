@@ -9,7 +9,6 @@ import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
-import {groupedBy} from '../system/grouped-by';
 import {alignColumns} from '../world/text-layout';
 import type {PlainTest} from './plain-test';
 import type {NotRun} from './report-ending';
@@ -22,7 +21,7 @@ export function pointLines(
     .map(({number}) => number));
   const labs = new Map<string, {got: number; of: number; isElective: boolean}>();
   const scenarios: readonly (NotRun | ScenarioResult)[] = [...results, ...notRun];
-  for (const [heading, tests] of groupedBy(scenarios.filter(test => !test.isHidden), headingOf)) {
+  for (const [heading, tests] of Map.groupBy(scenarios.filter(test => !test.isHidden), headingOf)) {
     const got = pointsAtHome(tests);
     labs.set(heading, {got, of: addPoints(tests), isElective: electives.has(tests[0]!.lab)});
   }

@@ -4,7 +4,6 @@
  * Read next: runner/postponed-tests.ts; report-ending.ts.
  */
 import type {LabName} from '../scenario/outcome';
-import {groupedBy} from '../system/grouped-by';
 import {counted, wrap} from '../world/text-layout';
 
 const WIDTH = 100;
@@ -24,7 +23,7 @@ export function postponedLines(
 ): readonly string[] {
   const heading = `Postponed on the short way: ${counted(tests.length, 'test')}`;
   if (isFitted) return [`${heading}.`];
-  const reasons = [...groupedBy(tests, test => test.lab)]
+  const reasons = [...Map.groupBy(tests, test => test.lab)]
     .flatMap(([lab, ofLab]) => describeLab(lab, ofLab));
   if (tests.some(({step, neededLab}) => step !== undefined && neededLab === undefined)) {
     reasons.push('A postponed step runs if you name it with --step.');

@@ -7,7 +7,6 @@ import {pointsAtHome} from '../scenario/home-score';
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult, Verdict} from '../scenario/outcome';
 import {roundPoints} from '../scenario/points';
-import {groupedBy} from '../system/grouped-by';
 import {alignColumns, cut, wrap} from '../world/text-layout';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
@@ -59,7 +58,7 @@ export function groupLines(
   tests: readonly (ScenarioResult | NotRun)[], look: Look, width = 100,
 ): string[] {
   const results = tests.filter(test => 'verdict' in test);
-  const groups = [...groupedBy(results, ({section, group}) => `${group} (${section})`)];
+  const groups = [...Map.groupBy(results, ({section, group}) => `${group} (${section})`)];
   const rows = alignColumns(groups.map(([name, all]) => {
     const passed = all.filter(({verdict}) => verdict === 'passed').length;
     const marked = tidy(`${passed === all.length ? '✔' : '·'} ${name}`, look);
@@ -76,7 +75,7 @@ export function groupLines(
 
 /** Parts are listed in the order of their first tests. */
 export function partLines(tests: readonly PlainTest[]): readonly SummaryLine[] {
-  return [...groupedBy(tests, summaryName)].map(([name, ofPart]) => {
+  return [...Map.groupBy(tests, summaryName)].map(([name, ofPart]) => {
     const count = (state: PlainTest['state']): number =>
       ofPart.filter(test => test.state === state).length;
     const others = (['failed', 'skipped'] as const).filter(state => count(state) > 0)

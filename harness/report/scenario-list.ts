@@ -8,7 +8,6 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {partNamed} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
-import {groupedBy} from '../system/grouped-by';
 import type {Look} from './look';
 import {paintFor, tidy} from './look';
 import {alignColumns, counted} from '../world/text-layout';
@@ -22,7 +21,7 @@ export interface ScenarioGroup {
 
 /** In the order in which they run. */
 export function groupsOf(scenarios: readonly ScenarioDefinition[]): readonly ScenarioGroup[] {
-  return [...groupedBy(scenarios, ({section, group}) => `${section}  ${group}`)]
+  return [...Map.groupBy(scenarios, ({section, group}) => `${section}  ${group}`)]
     .map(([, all]) => ({section: all[0]!.section, group: all[0]!.group, scenarios: all}));
 }
 
@@ -39,7 +38,7 @@ export function pointsOf(scenarios: readonly {readonly points: number}[]): numbe
 export function listLines(scenarios: readonly ScenarioDefinition[], look: Look): readonly string[] {
   const paint = paintFor(look);
   return [
-    ...[...groupedBy(scenarios, titleOf)].flatMap(([title, all]) => [
+    ...[...Map.groupBy(scenarios, titleOf)].flatMap(([title, all]) => [
       paint.bold(tidy(`${title} · ${counted(pointsOf(all), 'point')}`, look)), '',
       ...groupsOf(all).flatMap(group => [...groupLines(group), '']).map(line => tidy(line, look)),
     ]),

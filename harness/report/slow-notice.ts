@@ -5,7 +5,6 @@
  * Read next: runner/subject-host.ts and site/engine/slow-tests.ts, which measure the time.
  */
 import type {WatchedTest} from '../scenario/registry';
-import {groupedBy} from '../system/grouped-by';
 import {howMany} from '../world/text-layout';
 
 /** A function is named only if it takes this share of the measured time. */
@@ -77,7 +76,7 @@ export function findSlowestPlace(
 function rankGroups(
   places: readonly TimedPlace[], makeKey: (place: TimedPlace) => string,
 ): readonly (readonly TimedPlace[])[] {
-  const groups = [...groupedBy(places, makeKey).values()];
+  const groups = [...Map.groupBy(places, makeKey).values()];
   return groups.sort((first, second) => sumTimes(second) - sumTimes(first));
 }
 

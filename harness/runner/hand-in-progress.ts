@@ -24,7 +24,6 @@ import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import {checkTypes} from '../scenario/type-check';
 import type {TypeError} from '../scenario/type-check';
-import {groupedBy} from '../system/grouped-by';
 import type {ProgressStore} from './progress-store';
 import {RunProgress} from './run-progress';
 
@@ -78,7 +77,7 @@ export class HandInProgress {
 
   private async runUngradedTests(unit: Unit, options: ResultOptions): Promise<void> {
     const all = registry.homeScenariosOf(unit);
-    for (const [step, tests] of groupedBy(all, test => findStepNumber(unit, fullTitleOf(test)))) {
+    for (const [step, tests] of Map.groupBy(all, test => findStepNumber(unit, fullTitleOf(test)))) {
       const graded = tests.filter(test => test.options.isUngraded !== true);
       if (graded.some(test => this.keepsStepOpen(test, step))) continue;
       for (const test of tests) {

@@ -15,7 +15,6 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
-import {groupedBy} from '../system/grouped-by';
 import {failedAtOwnCheck, readUnitOf} from './test-steps';
 
 interface FunctionTest {
@@ -35,7 +34,7 @@ export function listLaterFunctions(
   const failedStep = findStepNumber(readUnitOf(failed), fullTitleOf(failed));
   const isLater = ({definition, step}: FunctionTest): boolean =>
     step > failedStep && !ran.includes(definition);
-  return [...groupedBy(listDirectTests(failed), ({calls}) => calls)]
+  return [...Map.groupBy(listDirectTests(failed), ({calls}) => calls)]
     .filter(([, tests]) => tests.every(isLater))
     .map(([name]) => name);
 }

@@ -17,7 +17,6 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {LoopGuard} from '../scenario/first-tries';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
-import {groupedBy} from '../system/grouped-by';
 import type {ProgressStore} from './progress-store';
 
 export interface Postponing extends Pick<ResultOptions, 'subject' | 'host'> {
@@ -49,7 +48,7 @@ async function findInUnit(
   tests: readonly ScenarioDefinition[], {unit, passedSteps}: Standing, postponing: Postponing,
 ): Promise<PostponedTests> {
   const postponed = new Map<ScenarioDefinition, PostponedTest>();
-  const testsByStep = groupedBy(tests, test => findStepNumber(unit, fullTitleOf(test)));
+  const testsByStep = Map.groupBy(tests, test => findStepNumber(unit, fullTitleOf(test)));
   let isEarlierStepOpen = false;
   for (const [step, ofStep] of [...testsByStep].sort(([a], [b]) => a - b)) {
     if (isOnShortWay(unit.lab.number, step)) {

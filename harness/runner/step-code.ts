@@ -10,7 +10,6 @@ import {DIGEST_LENGTH, KIT_TESTS} from '../progress/records';
 import type {DigestsByFile, DigestsByFunction} from '../progress/records';
 import {NO_STEP} from '../progress/units';
 import type {Unit} from '../progress/units';
-import {groupedBy} from '../system/grouped-by';
 import type {CodePiece} from './code-pieces';
 
 /** Change this text whenever code-pieces.ts splits a file differently. */
@@ -53,7 +52,7 @@ export class StepCode {
     const wanted = upTo === undefined ? pieces
       : listCodeSoFar(findUses(pieces), other => this.isAfter(other, upTo));
     const digests: Record<string, string> = {};
-    for (const [key, namesakes] of groupedBy(pieces, piece => functionKey(piece, pieces))) {
+    for (const [key, namesakes] of Map.groupBy(pieces, piece => functionKey(piece, pieces))) {
       if (!namesakes.some(piece => wanted.includes(piece))) continue;
       digests[key] = digestValues(namesakes.map(({digest}) => digest));
     }

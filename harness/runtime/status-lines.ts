@@ -7,7 +7,6 @@
  * Read next: story.ts; cluster.ts, which is shown.
  */
 import type {ServerId} from '../raft/messages';
-import {groupedBy} from '../system/grouped-by';
 import type {ClusterEvent, ServerView} from './cluster';
 import {membershipOf} from './server-status';
 import {Story} from './story';
@@ -178,7 +177,7 @@ export class StatusLines {
 function groupsIn(
   servers: readonly ServerView[],
 ): ReadonlyMap<string | undefined, readonly ServerView[]> {
-  return groupedBy(servers, server => server.group);
+  return Map.groupBy(servers, server => server.group);
 }
 
 /** A line a server, in columns. */

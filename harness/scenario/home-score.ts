@@ -4,7 +4,6 @@
  * Read next: points.ts.
  */
 import {computedOnce} from '../system/computed-once';
-import {groupedBy} from '../system/grouped-by';
 import {capInCourse, copySettings, hasStepPoints, scoreWithoutPolicy} from './course';
 import type {Course} from './course';
 import type {ScenarioDefinition} from './definition';
@@ -45,7 +44,7 @@ export function canLoseData({shown: {failure}}: ScenarioResult): boolean {
 /** The tests may be of several labs, and only some of theirs. The sum is not rounded. */
 export function pointsAtHome(tests: readonly ChosenTest[], course = scoringHere()): number {
   let sum = 0;
-  for (const ofPart of groupedBy(tests, headingOf).values()) {
+  for (const ofPart of Map.groupBy(tests, headingOf).values()) {
     sum += scorePartAtHome(ofPart, course).earned;
   }
   return sum;
@@ -55,7 +54,7 @@ export function listStepGainsAtHome(
   tests: readonly ChosenTest[], course = scoringHere(),
 ): readonly (StepGain & {readonly lab: number})[] {
   const withSteps = tests.filter(({lab}) => hasStepPoints(lab, course));
-  return [...groupedBy(withSteps, headingOf).values()].flatMap(ofPart =>
+  return [...Map.groupBy(withSteps, headingOf).values()].flatMap(ofPart =>
     scorePartAtHome(ofPart, course).stepGains.map(gain => ({...gain, lab: ofPart[0]!.lab})));
 }
 

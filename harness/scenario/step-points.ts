@@ -6,7 +6,8 @@
  * that have a step, so hidden tests keep their worth.
  * Read next: points.ts, which applies the cap afterwards; test-step.ts.
  */
-import {groupedBy} from '../system/grouped-by';
+// Projects that import the kit may target ES2023, whose types lack `Map.groupBy`.
+/// <reference lib="es2024.collection" />
 import type {ScoredTest} from './points';
 
 /** Empty functions pass the tests that expect no change, so a step pays only above this share. */
@@ -33,7 +34,7 @@ export interface StepScore {
 
 /** Returns one floor per part. */
 export function listStepFloors(tests: readonly ScoredTest[]): readonly StepFloor[] {
-  return [...groupedBy(tests.filter(countsForStep), test => test.part)].map(([part, ofPart]) => {
+  return [...Map.groupBy(tests.filter(countsForStep), test => test.part)].map(([part, ofPart]) => {
     const scores = scoreSteps(ofPart);
     return {
       ...part !== undefined && {part},
@@ -63,7 +64,7 @@ function countsForStep({step, points}: ScoredTest): boolean {
 function groupIntoSteps(tests: readonly ScoredTest[]): readonly (readonly ScoredTest[])[] {
   const inOrder = tests.toSorted((a, b) => a.step! - b.step!);
   const steps: ScoredTest[][] = [];
-  for (const ofStep of groupedBy(inOrder, test => test.step).values()) {
+  for (const ofStep of Map.groupBy(inOrder, test => test.step).values()) {
     const previous = steps.at(-1);
     if (previous?.length === 1) previous.push(...ofStep);
     else steps.push([...ofStep]);

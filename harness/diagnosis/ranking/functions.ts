@@ -6,7 +6,6 @@
  * Read next: evidence.ts.
  */
 import type {WatchedStatement} from '../../host/reach';
-import {groupedBy} from '../../system/grouped-by';
 
 export interface SourceFunction {
   /** 'becomeLeader'; a method is named without its class. */
@@ -43,7 +42,7 @@ export function functionsOf(
     functionsByPlace.get(place)!.linesByMark.set(mark, ownLine);
   }
   const all = [...functionsByPlace.values()];
-  for (const [callersFile, callers] of groupedBy(all, ({file}) => file)) {
+  for (const [callersFile, callers] of Map.groupBy(all, ({file}) => file)) {
     const files = withHelperFiles(callersFile);
     const neighbours = all.filter(({file}) => files.includes(file));
     for (const caller of callers) {

@@ -6,7 +6,6 @@
  */
 import type {BoxInput, Input, ModuleSource} from '../../host/box';
 import {fileSystem, scripts} from '../../host/surroundings';
-import {groupedBy} from '../../system/grouped-by';
 import {ParsedFile} from '../code/parsed-file';
 import type {TextEdit} from '../code/parsed-file';
 import {TracedCode} from './traced-code';
@@ -96,5 +95,5 @@ export async function recordRun(
 }
 
 function splitIntoCalls(statements: readonly RanStatement[]): Iterable<readonly RanStatement[]> {
-  return groupedBy(statements, ran => ran.innerCall).values();
+  return Map.groupBy(statements, ran => ran.innerCall).values();
 }

@@ -3,7 +3,6 @@
  *
  * Read next: test-output.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {shellOption} from '../../system/shell-option';
 import {counted, cut, escapeControls} from '../../world/text-layout';
 import {writeCommand} from './test-flags';
@@ -34,7 +33,7 @@ export function groupKey(run: GoTestRun): string {
 
 /** The most frequent reason comes first, and slow runs come last. */
 export function groupFailures(failures: readonly GoTestRun[]): (readonly GoTestRun[])[] {
-  const groups = [...groupedBy(failures, groupKey).values()].sort((a, b) => b.length - a.length);
+  const groups = [...Map.groupBy(failures, groupKey).values()].sort((a, b) => b.length - a.length);
   return [
     ...groups.filter(runs => !runs.some(wasOnlySlow)),
     ...groups.filter(runs => runs.some(wasOnlySlow)),
@@ -48,7 +47,7 @@ export function failureGroupLines(
   return [
     '',
     `${counted(runs.length, runs.some(wasOnlySlow) ? 'slow run' : 'run')}: ${headline(runs[0]!)}`,
-    ...[...groupedBy(runs, ({test}) => test).values()].map(seedsLine),
+    ...[...Map.groupBy(runs, ({test}) => test).values()].map(seedsLine),
     ...delayLines.map((line, n) => `  ${n === 0 ? 'Delays' : '      '}  ${line}`),
     `  Output  ${runs[0]!.folder}`,
     `  Repeat  ${repeatCommand(runs[0]!, asked)}`,

@@ -8,7 +8,6 @@ import {signed} from '../reports/remarks';
 import type {ActLine, AdjustEntry, ConfirmedItem, StudentReference} from '../journal/acts';
 import type {Edit, GivenCell, Owner} from '../journal/edits';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {alignColumns, counted} from '../../world/text-layout';
 import {momentWith, offsetMs} from '../model/calendar';
 import {momentInWords} from '../model/lateness';
@@ -67,7 +66,7 @@ export function historyLines(
 }
 
 function confirmationInWords(codes: readonly string[], items: readonly ConfirmedItem[]): string {
-  const parts = [...groupedBy(items, ({kind, lab}) => `${kind} ${lab}`).values()].map(own => {
+  const parts = [...Map.groupBy(items, ({kind, lab}) => `${kind} ${lab}`).values()].map(own => {
     const {kind, lab} = own[0]!;
     const students = [...new Set(own.flatMap(({who}) => who.map(whoInWords)))];
     const whose = students.length > 2 ? counted(students.length, 'student') : students.join(', ');
@@ -83,7 +82,7 @@ function editInWords({lab, changes, sheet, save}: Edit): string {
   if (codes.length > 0 && codes.every(own => own.length > 0)) {
     return `Confirmed ${[...new Set(codes.flat())].join(', ')}`;
   }
-  const byStudent = groupedBy(changes, ({who}) => JSON.stringify(who));
+  const byStudent = Map.groupBy(changes, ({who}) => JSON.stringify(who));
   return adjustmentInWords([...byStudent.values()].map(own => {
     const {who, column, points = 0, isAdded} = own[0]!;
     const reason = own.map(({text}) => text).join('\n');

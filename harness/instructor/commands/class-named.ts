@@ -13,7 +13,6 @@ import {isNearCode} from '../../submission/intake/near-names';
 import {LAB_FILES} from '../../submission/intake/taken';
 import {nameList, naming} from '../people/name-list';
 import {dashesForgotten} from '../../cli/npm-options';
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {listTestUploads, strayIn, submissionsIn} from '../intake/class-folder';
 import {downloadsIn, platformsAlike} from '../intake/downloads';
@@ -115,7 +114,7 @@ function isByPattern({platformName}: Submission): boolean {
 
 /** Finds names that have an email address in common, as the versions of one student do. */
 function sameEmail(names: readonly string[]): readonly string[] {
-  const byEmail = groupedBy(names, name => EMAIL.exec(name)?.[0] ?? name);
+  const byEmail = Map.groupBy(names, name => EMAIL.exec(name)?.[0] ?? name);
   return [...byEmail.values()].filter(same => same.length > 1).flat();
 }
 

@@ -27,7 +27,6 @@ import {
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
-import {groupedBy} from '../../system/grouped-by';
 import {shardJournalsBeside} from '../upkeep/one-journal';
 import {findClassMatters, findOverriddenAdjustments} from './course-notes';
 import {findDownloadGaps} from './download-gaps';
@@ -86,7 +85,7 @@ export function notesOnUnfinished(grades: ClassGrades): readonly string[] {
 }
 
 function findUnfinished({waiting, acts}: ClassGrades): readonly Matter[] {
-  return [...groupedBy(waiting, ({lab}) => String(lab))].flatMap(([lab, own]) => {
+  return [...Map.groupBy(waiting, ({lab}) => String(lab))].flatMap(([lab, own]) => {
     const act = acts.find(({id}) => id === own.at(-1)!.act);
     const download = act?.type === 'grade' ? act.source : 'its download';
     const what = `The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
@@ -149,7 +148,7 @@ function findReleaseMatters(course: CourseFolder, grades: ClassGrades): readonly
 function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const {policy, resultsFolder} = course;
   const today = {policy, kitDigest: kitDigest(), keptFolder: keptFolderBeside(resultsFolder)};
-  const groups = groupedBy(findOutdated(grades, today), ({lab, isKept, handIn}) =>
+  const groups = Map.groupBy(findOutdated(grades, today), ({lab, isKept, handIn}) =>
     `${lab} ${isKept ? 'kept' : handIn.actIds[0]}`);
   return [...groups.values()].flatMap(own => {
     const items = own.map(({handIn, lab}) =>

@@ -22,7 +22,6 @@ import {
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findLab} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {isArchive} from '../intake/open-file-tree';
 import {settledPoints, studentsOf} from '../model/grade';
 import {worthOf} from '../model/policy';
@@ -160,7 +159,7 @@ export function findTimeMatters(
   grades: ClassGrades, isMeant: (unknown: UnknownTime) => boolean = () => true,
 ): readonly Matter[] {
   const byExtension =
-    groupedBy(findUnknownTimes(grades).filter(isMeant), ({hasExtension}) => String(hasExtension));
+    Map.groupBy(findUnknownTimes(grades).filter(isMeant), ({hasExtension}) => String(hasExtension));
   return [...byExtension.values()].flatMap(own => {
     const {hasExtension} = own[0]!;
     const guess =

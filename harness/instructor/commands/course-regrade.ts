@@ -27,7 +27,6 @@ import {matterTexts} from '../reports/matters';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import type {Submission} from '../intake/submission';
@@ -177,7 +176,7 @@ export async function gradeOutdated(
 ): Promise<GradedClass | undefined> {
   const kept = outdated.filter(({isKept}) => isKept);
   const regrades = new Map<Submission, Regrade>();
-  for (const own of groupedBy(kept, ({handIn}) => String(handIn.position)).values()) {
+  for (const own of Map.groupBy(kept, ({handIn}) => String(handIn.position)).values()) {
     const {handIn} = own[0]!;
     regrades.set(keptSubmission(handIn, run.keptFolder), {handIn, labs: own.map(({lab}) => lab)});
   }

@@ -9,7 +9,6 @@ import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
 import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {kitDigest, withLabDigests} from '../grader/kit-digest';
 import {digestsIn, hasSameTests} from '../journal/same-tests';
 import {labsWorthPoints} from '../grader/run-line';
@@ -243,7 +242,7 @@ function listStanding(findings: Findings, grades: ClassGrades): readonly Downloa
   const downloads = listDownloads(findings, grades);
   const standing = downloads.filter((download, position) =>
     !downloads.slice(position + 1).some(later => replaces(later, download, grades)));
-  const byDownload = groupedBy(standing, ({act}) => `${act.labs.join()} ${act.source}`);
+  const byDownload = Map.groupBy(standing, ({act}) => `${act.labs.join()} ${act.source}`);
   return [...byDownload.values()].map(joinShards).map(({act, finding}) => {
     const warnings = finding.warnings
       .filter(warning => warning !== REPLACED_WORKSHEET && !isEndedByRoster(warning, act, grades));

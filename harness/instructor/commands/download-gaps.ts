@@ -5,7 +5,6 @@
  * Read next: grader/lacking-attempts.ts; download-findings.ts, for warnings that are stored.
  */
 import {allLabs} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {LabAttempts} from '../grader/lacking-attempts';
 import type {HandIn} from '../journal/hand-ins';
 import type {Grade} from '../model/grade';
@@ -54,7 +53,7 @@ export function findDownloadGaps(
   const isCourse = canConfirm(grades);
   const ifLost = isCourse ? `if the download is lost, run ${HOW_TO_CONFIRM}; otherwise ` : '';
   const byRemedy =
-    groupedBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
+    Map.groupBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
   return [...byRemedy].flatMap(([remedy, own]) => listingMatter(
     remedy,
     own.flatMap(({grade, lab, line}) => unlessConfirmed({submission: grade.submission, labs: [lab]},
@@ -66,7 +65,7 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
   const pushes = listStudentLabs(grades).flatMap(({grade: {submission}, lab, attempts}) =>
     attempts.listDoubts().map(doubt => ({submission, lab, ...doubt})));
   // One push may count for several labs.
-  const byText = groupedBy(pushes, ({submission, why}) => oneLine(`${submission}: ${why}`));
+  const byText = Map.groupBy(pushes, ({submission, why}) => oneLine(`${submission}: ${why}`));
   const items = [...byText].flatMap(([shown, own]) => {
     const labs = [...new Set(own.map(({lab}) => lab))];
     const item = {shown, submission: own[0]!.submission, labs};

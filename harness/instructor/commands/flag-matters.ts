@@ -4,7 +4,6 @@
  * The class page draws the same flags itself, with each submission's reason.
  * Read next: reports/html/flags.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {counted, cut} from '../../world/text-layout';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
@@ -18,7 +17,7 @@ const REASON_WIDTH = 100;
 export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
   const flagged = grades.grades.flatMap(grade =>
     findOpenFlags(grade, grades).map(flag => ({...flag, submission: grade.submission})));
-  return [...groupedBy(flagged, flagTitle)].map(([title, own]) => {
+  return [...Map.groupBy(flagged, flagTitle)].map(([title, own]) => {
     const first = own[0]!;
     const {kind, labs} = first;
     const codedItems = own.flatMap(({code, confirms = [], submission}) =>

@@ -6,7 +6,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {print} from '../../cli/leave';
-import {groupedBy} from '../../system/grouped-by';
 import {labsWorthPoints} from '../grader/run-line';
 import type {People} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
@@ -66,7 +65,7 @@ function numberTeams({owners}: People, labs: readonly number[]): ReadonlyMap<str
       keysByName.set(submission, {...keysByName.get(submission), [lab]: key});
     }
   }
-  const teams = groupedBy([...keysByName], ([, keys]) => JSON.stringify(keys));
+  const teams = Map.groupBy([...keysByName], ([, keys]) => JSON.stringify(keys));
   return new Map([...teams.values()]
     .flatMap((uploads, number) => uploads.map(([name]) => [name, number] as const)));
 }

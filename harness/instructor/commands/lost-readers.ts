@@ -3,7 +3,6 @@
  *
  * Read next: course-regrade.ts; points/staff-comments.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {Grade, StaffComment} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {findMistakes} from '../points/own-mistakes';
@@ -30,7 +29,7 @@ export function notesOnLostReaders(
       .map(comment => ({comment, grade}));
   });
   const verb = isPreview ? 'would no longer reach' : 'no longer reaches';
-  return [...groupedBy(losses, ({comment}) => comment.mistake!)].flatMap(([mistake, lost]) => {
+  return [...Map.groupBy(losses, ({comment}) => comment.mistake!)].flatMap(([mistake, lost]) => {
     const quote = oneLine(lost[0]!.comment.text, QUOTE_LENGTH_MAX);
     const readers = sendersInWords(lost.map(({grade}) => grade));
     return [

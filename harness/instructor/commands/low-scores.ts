@@ -9,7 +9,6 @@
  */
 import {MISSING_FILE} from '../../scenario/fault-watch';
 import {roundPoints} from '../../scenario/points';
-import {groupedBy} from '../../system/grouped-by';
 import {sumOf} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
@@ -51,9 +50,9 @@ interface LowScore extends MatterItem {
 export function findLowScores(grades: ClassGrades): readonly Matter[] {
   const scores = grades.grades.flatMap(grade =>
     grade.labs.flatMap(lab => findUnconfirmed(grade, lab, grades)));
-  const byLab = groupedBy(scores.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
+  const byLab = Map.groupBy(scores.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
   return asHarmless([...byLab].flatMap(([lab, ofLab]) =>
-    [...groupedBy(ofLab, ({lacksFile}) => lacksFile).values()]
+    [...Map.groupBy(ofLab, ({lacksFile}) => lacksFile).values()]
       .flatMap(alike => listScoresOfLab(lab, alike, grades))));
 }
 
@@ -87,7 +86,7 @@ interface LowPart {
 }
 
 function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly LowPart[] {
-  return [...groupedBy(scenarios, ({part}) => part)].flatMap(([part, tests]) => {
+  return [...Map.groupBy(scenarios, ({part}) => part)].flatMap(([part, tests]) => {
     const hasStepPoints = tests.some(({step}) => step !== undefined);
     if (!hasStepPoints || !tests.every(hasJudgedWrittenCode)) return [];
     const passed = sumOf(tests.filter(({verdict}) => verdict === 'passed'), 'pointsMost');

@@ -5,7 +5,6 @@
  * without a 0 is left to missing-work.ts.
  * Read next: gradebook-matters.ts; points/moodle-dates.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import {listWorksheets, saysReopened} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
@@ -79,7 +78,7 @@ function makeSeenTimeSearch(
   const owned = [...people.owners]
     .filter(([{assignment}]) => assignment.includes(lab))
     .flatMap(([handIn, owners]) => owners.map(owner => ({owner, handIn})));
-  const ownedByPerson = groupedBy(owned, ({owner}) => owner);
+  const ownedByPerson = Map.groupBy(owned, ({owner}) => owner);
   return members => {
     const handIns = members.flatMap(person => ownedByPerson.get(person) ?? [])
       .map(({handIn}) => handIn);

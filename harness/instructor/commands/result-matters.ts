@@ -4,7 +4,6 @@
  * Promises: nothing is written. A course adds its own matters to these, and leaves none out.
  * Read next: course-matters.ts; upload-advice.ts, which makes the last line of them.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {coveredTime} from '../model/lateness';
 import {hasMoodleDownload} from '../people/moodle-download';
 import {notesOnLost} from '../people/who-is-who';
@@ -80,9 +79,9 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
   const identify = (own: Readonly<typeof losses>): Doubt =>
     ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
   // Free time may come into doubt after staff have confirmed the lab's own penalties.
-  const open = [...groupedBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
+  const open = [...Map.groupBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
     .filter(own => findOpen(identify(own), grades) !== undefined);
-  return [...groupedBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
+  return [...Map.groupBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
     const gist = summarizeItems(own,
       ['submission is late by the times of files', 'submissions are late by the times of files']);
     const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};

@@ -6,7 +6,6 @@
  * Read next: partner-matters.ts, which collects these.
  */
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import {labInputsKey} from '../journal/lab-inputs';
 import {settledPoints} from '../model/grade';
@@ -72,7 +71,7 @@ function listRivals({lab, grade, grades}: LabOfTeam): readonly Rival[] {
     .filter(({asked, digest}) => asked.includes(lab) && digest !== '')
     .filter(handIn => grades.people.ownersOf(handIn).length > 1);
   if (!haveDifferentCode(shared, lab)) return [];
-  const byUploader = groupedBy(shared, identifyUploader);
+  const byUploader = Map.groupBy(shared, identifyUploader);
   if (byUploader.size < 2) return [];
   // The other labs stay, because they decide how much free time this one has.
   const ofOtherLabs = handIns.filter(({asked}) => !asked.includes(lab));

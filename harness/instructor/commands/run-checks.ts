@@ -11,7 +11,6 @@ import {gradeClass} from '../grader/grade-class';
 import type {ClassOptions, controlAhead} from '../grader/grade-class';
 import {root} from '../../host/register.js';
 import {listCourseTests} from '../../scenario/course-tests';
-import {groupedBy} from '../../system/grouped-by';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
@@ -81,7 +80,7 @@ export async function doubtsAboutOwnTests(run: Run): Promise<readonly DoubtAbout
       const text = `The reference solution fails ${name} in your tests/${courseFile} (${reason}).`;
       return {lab: lab.number, text};
     });
-    return [...groupedBy(failures, ({lab}) => lab)].map(([lab, [first, ...others]]) => {
+    return [...Map.groupBy(failures, ({lab}) => lab)].map(([lab, [first, ...others]]) => {
       const more = others.length === 0 ? '' : ` It fails ${others.length} more of your tests.`;
       return {lab, text: first!.text + more};
     });

@@ -5,7 +5,6 @@
  */
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import type {CourseFolder} from '../course-folder/course';
 import {readTeamRanges} from '../course-folder/course-teams';
 import {findUnseenOwnerChanges, summarizeOwnerChanges} from '../course-folder/team-edits';
@@ -94,7 +93,7 @@ function hasMissed(grade: Grade | undefined, lab: number): boolean {
 }
 
 function findOtherOwners(grades: ClassGrades): readonly Matter[] {
-  const changesByLab = groupedBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
+  const changesByLab = Map.groupBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
   const items = [...changesByLab].flatMap(([lab, own]) => {
     const moves = [...new Set(own.map(describeChange))];
     const facts = [...new Set(own.map(({submission, before, after}) =>

@@ -3,7 +3,6 @@
  *
  * Read next: points/undated-work.ts; result-matters.ts, which collects all matters.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {coveredTime} from '../model/lateness';
 import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
@@ -14,7 +13,7 @@ import {IN_TEXT, listingMatter, withTeam} from '../reports/matters';
 export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
   const waiting = grades.grades.flatMap(grade =>
     (grade.awaitingTime ?? []).map(lab => ({grade, lab})));
-  const byLab = groupedBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
+  const byLab = Map.groupBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
   return [...byLab].flatMap(([lab, own]) => {
     const items = own.map(({grade: {submission, late}}) => {
       // The lab may turn out to need the free days that another lab has used.

@@ -6,7 +6,6 @@
  * Read next: next-year.ts; people/student-mentions.ts.
  */
 import fs from 'node:fs';
-import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import {newAct, newActId} from '../journal/acts';
 import {HandIns} from '../journal/hand-ins';
@@ -56,7 +55,7 @@ export function readCarriedRubric(oldFolder: string): CarriedRubric {
 export function recordCarriedRubric(newFolder: string, {items}: CarriedRubric): void {
   if (items.length === 0) return;
   const journal = new CourseJournal(openCourse({course: newFolder}));
-  for (const ofLab of groupedBy(items, ({lab}) => String(lab)).values()) {
+  for (const ofLab of Map.groupBy(items, ({lab}) => String(lab)).values()) {
     const changes = ofLab.map(item => ({id: newActId(), kind: 'item' as const, ...item}));
     const save = {id: newActId(), summary: `Carried over ${counted(ofLab.length, 'rubric item')}`};
     journal.record(newAct({type: 'edit', lab: ofLab[0]!.lab, changes, save}));

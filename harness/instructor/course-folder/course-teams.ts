@@ -7,7 +7,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {findGraded, UnknownLab} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {labNamesIn} from '../handout/choice';
@@ -76,8 +75,8 @@ export function withTeams(list: ClassList, ranges: readonly TeamRange[]): ClassL
 export function describeTeamSizes({settings, folder, classList}: CourseFolder): readonly string[] {
   return readTeamRanges(settings.teams ?? {}, folder).map(({range, labs}) => {
     const names = classList().members.flatMap(({teams}) => teams?.[labs[0]!] ?? []);
-    const teams = groupedBy(names, name => name).values();
-    const sizes = [...groupedBy([...teams], team => team.length)].sort(([a], [b]) => a - b)
+    const teams = Map.groupBy(names, name => name).values();
+    const sizes = [...Map.groupBy([...teams], team => team.length)].sort(([a], [b]) => a - b)
       .map(([size, own]) => `${counted(own.length, 'team')} of ${size}`);
     return `${labs.length > 1 ? 'labs' : 'lab'} ${range}: ${sizes.join(', ') || 'no teams'}`;
   });

@@ -5,7 +5,6 @@
  * namesake's, so the instructor has to say which it is.
  * Read next: people/id-history.ts; course-journal.ts, which asks before it records the list.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {EQUAL_IDS_ADVICE, SimilarIds} from '../inputs/lists/saved-ids';
 import {namedStudents} from '../journal/acts';
@@ -23,7 +22,7 @@ export function refuseUnclearIdEdits(before: ClassGrades, after: ClassGrades): v
   const unchangedLines = new Set([...before.people.listed].map(idAndName));
   const editedPeople = [...after.people.listed]
     .filter(person => !unchangedLines.has(idAndName(person)));
-  const editedByTrait = groupedBy(
+  const editedByTrait = Map.groupBy(
     editedPeople.flatMap(person => traits(person).map(trait => ({trait, person}))),
     ({trait}) => trait);
   const namesByPerson = before.people.everybody;
@@ -58,7 +57,7 @@ export function refuseUnclearIdEdits(before: ClassGrades, after: ClassGrades): v
  */
 export function refuseMergedIds(before: ClassGrades, {table}: ClassList): void {
   const ids = studentsInTable(table).flatMap(({student}) => student.id ?? []);
-  const linesById = groupedBy(ids, id => id);
+  const linesById = Map.groupBy(ids, id => id);
   const formerIds = [...before.people.listed].flatMap(({student}) => student?.id ?? []);
   const similar = new SimilarIds(formerIds.map(id => [id, id]));
   for (const [id, lines] of linesById) {

@@ -7,7 +7,6 @@
  * Read next: course-journal.ts, which records it; commands/rules-matters.ts, which words it.
  */
 import {definedFields} from '../../host/json';
-import {groupedBy} from '../../system/grouped-by';
 import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';
 import type {RulesChange} from '../journal/former-rules';
 import {HandIns} from '../journal/hand-ins';
@@ -55,7 +54,7 @@ export interface RecordedChange {
 /** Lists one change for each version that a course has taken up, the oldest first. */
 export function listRulesChanges(runs: readonly RunLine[]): readonly RecordedChange[] {
   const lists = classListsIn(runs).filter(({rulesChange}) => rulesChange !== undefined);
-  return [...groupedBy(lists, list => list.formerRules ?? todaysRulesVersion(list.policy))]
+  return [...Map.groupBy(lists, list => list.formerRules ?? todaysRulesVersion(list.policy))]
     .map(([version, own]) =>
       ({version, at: own[0]!.at!, change: joinChanges(own.map(list => list.rulesChange!))}));
 }

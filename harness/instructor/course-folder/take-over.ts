@@ -21,7 +21,6 @@ import {
 import {lastPolicyIn, SecretUnknown} from '../journal/last-policy';
 import type {People} from '../people/people';
 import {isRecord} from '../../host/json';
-import {groupedBy} from '../../system/grouped-by';
 import {EXTRAS} from '../model/extras';
 import {plainCell} from '../model/plain-text';
 import {DEFAULT_POLICY} from '../model/policy';
@@ -118,7 +117,7 @@ export function takeOverResults(course: CoursePaths, {journals, grades}: OldResu
 /** The results of a course may have declared teams. Labs with the same teams share a file. */
 export function makeTeamFiles({teams}: People): readonly TeamFileText[] {
   const labs = [...new Set(teams.all.map(({lab}) => lab))].sort((a, b) => a - b);
-  const labsByText = groupedBy(labs, lab => stringify([
+  const labsByText = Map.groupBy(labs, lab => stringify([
     ['id', 'email', 'canvas_user_id', 'team'],
     ...teams.all.filter(team => team.lab === lab).flatMap(({name, members}) =>
       members.map(({student: {id, email, canvasId} = {}}) =>

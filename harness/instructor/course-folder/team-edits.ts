@@ -5,7 +5,6 @@
  * Promises: pure. A renamed team, or a student who has left the class, changes no owners.
  * Read next: course-journal.ts, which refuses to record such an edit; commands/team-matters.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import type {Member, RunLine} from '../journal/journal';
 import {classListsIn, inTime} from '../journal/telling-runs';
@@ -67,7 +66,7 @@ export function findUnseenOwnerChanges(people: People): readonly OwnerChange[] {
       earlier.findLast(list => own.includes(list));
   };
   const gradings = inTime(people.runs.filter(({isClassList}) => isClassList !== true));
-  const partsByRun = groupedBy(people.sightings.parts, ({handIn: {at = '', assignment}}) =>
+  const partsByRun = Map.groupBy(people.sightings.parts, ({handIn: {at = '', assignment}}) =>
     gradings.findLast(run => (run.at ?? '') <= at && run.labs.includes(assignment[0]!)));
   return [...partsByRun].flatMap(([run, parts]) => {
     const list = run && findList(run);

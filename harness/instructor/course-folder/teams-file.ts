@@ -6,7 +6,6 @@
  * Read next: course-teams.ts, which adds the teams to the class list.
  */
 import path from 'node:path';
-import {groupedBy} from '../../system/grouped-by';
 import {readGivenFile} from '../inputs/lists/given-file';
 import {ListMistake} from '../inputs/lists/list-mistake';
 import {canvasNumber} from '../inputs/lists/saved-ids';
@@ -102,7 +101,7 @@ export class TeamsFile {
       const extraCells = this.table.rows[line.row]!.cells.slice(width);
       if (extraCells.some(Boolean)) add('extra cells', [line], 'it has more cells than the header');
     }
-    const teams = [...groupedBy(lines.filter(({team}) => team), ({team}) => team!)];
+    const teams = [...Map.groupBy(lines.filter(({team}) => team), ({team}) => team!)];
     if (!teams.some(([, own]) => hasPartners(own))) {
       add('no pairs', [], 'no team has two members. Write one line for each student');
       return slips;

@@ -5,7 +5,6 @@
  */
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
-import {groupedBy} from '../../system/grouped-by';
 import {gradingThatStands} from '../journal/former-versions';
 import type {Grading, HandIn, HandIns} from '../journal/hand-ins';
 import type {Stated} from '../journal/journal';
@@ -69,7 +68,7 @@ export function keysDone(
  * both names are one student's. Owners are not settled before a run, so every name is considered.
  */
 export function withoutOverruled(known: HandIns): (submission: string) => readonly HandIn[] {
-  const handInsByDigest = groupedBy(known.all, ({digest}) => digest);
+  const handInsByDigest = Map.groupBy(known.all, ({digest}) => digest);
   return submission => known.of(submission).map(handIn => {
     const rivals = handInsByDigest.get(handIn.digest)!;
     return {...handIn, labs: handIn.labs.filter(({lab}) => !isOverruled(handIn, lab, rivals))};

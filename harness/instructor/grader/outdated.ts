@@ -6,7 +6,6 @@
  */
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from '../points/class-grades';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
@@ -63,7 +62,7 @@ export function notesOnOutdated(
 ): readonly string[] {
   const sources = new Map(
     acts.filter(act => act.type === 'grade').map(act => [act.id, act.source]));
-  const byRemedy = groupedBy(outdated, ({handIn, lab, isKept}) => {
+  const byRemedy = Map.groupBy(outdated, ({handIn, lab, isKept}) => {
     if (isKept) return `Not graded by today's tests yet (run: course regrade ${lab})`;
     const download = sources.get(handIn.actIds[0] ?? '') ?? 'their download';
     return `To regrade lab ${lab}, the course needs ${download} once more (give it to: course ` +

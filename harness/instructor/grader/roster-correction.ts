@@ -8,7 +8,6 @@
  * Read next: upkeep/merge.ts; people/rosters/roster.ts.
  */
 import {definedFields} from '../../host/json';
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import type {Submission} from '../intake/submission';
 import type {HandIn} from '../journal/hand-ins';
@@ -114,7 +113,7 @@ function datedAnew({submission, all, labs}: RosterLine, at: string): readonly Se
   const {students: _students, submittedAt, ...times} = statedOf(submission);
   const ofSingleLabs = Object.keys(times.submittedAtByLab ?? {}).map(Number);
   const datedLabs = new Set([...submittedAt === undefined ? [] : labs, ...ofSingleLabs]);
-  const labsByNewest = groupedBy(datedLabs, lab => findNewest(all, lab));
+  const labsByNewest = Map.groupBy(datedLabs, lab => findNewest(all, lab));
   return all.flatMap(owned => {
     const {handIn} = owned;
     const own = labsByNewest.get(owned);

@@ -10,7 +10,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {readFolder} from '../../system/folder-entries';
-import {groupedBy} from '../../system/grouped-by';
 import {holdsCode, stemOf} from './open-file-tree';
 import {BLACKBOARD_DOWNLOAD} from './platforms/blackboard';
 import {BRIGHTSPACE} from './platforms/brightspace';
@@ -40,7 +39,7 @@ export function downloadsIn(
   return [...described, ...PLATFORMS].flatMap(platform => {
     const found = platform.read([...left], folder, records);
     for (const {entry} of found) left.delete(entry);
-    return [...groupedBy(found, ({owner, team}) => team?.join('/') ?? owner).values()]
+    return [...Map.groupBy(found, ({owner, team}) => team?.join('/') ?? owner).values()]
       .map(own => (own[0]!.team === undefined ? downloadOf : teamDownloadOf)(folder, own));
   });
 }
@@ -51,9 +50,9 @@ export function downloadsIn(
  */
 function teamDownloadOf(folder: string, entries: readonly PlatformEntry[]): Download {
   const inOrder = entries.toSorted((a, b) => (a.entry.name < b.entry.name ? -1 : 1));
-  const copies = [...groupedBy(inOrder, ({owner}) => owner).values()]
+  const copies = [...Map.groupBy(inOrder, ({owner}) => owner).values()]
     .map(own => downloadOf(folder, own));
-  const distinct = [...groupedBy(inOrder, ({fileNumber = ''}) => fileNumber).values()]
+  const distinct = [...Map.groupBy(inOrder, ({fileNumber = ''}) => fileNumber).values()]
     .map(same => same[0]!);
   const {platform} = entries[0]!.platformName;
   const students = copies.flatMap(({student}) => student ?? []);
@@ -73,7 +72,7 @@ function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {
     path: path.join(folder, entry.name), name: file === '' ? entry.name : file,
     ...uploadedAs === undefined ? {} : {uploadedAs},
   });
-  const all = [...groupedBy(own, attemptKey)].sort(([a], [b]) => (a < b ? -1 : 1))
+  const all = [...Map.groupBy(own, attemptKey)].sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([, entries]) => entries);
   // A report, or a text that was typed online, is no new attempt at the code.
   const withCode = all.length === 1 ? all : all.filter(entries => entries.some(({entry, file}) =>
@@ -82,7 +81,7 @@ function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {
   const ignored = all.filter(entries => !counted.includes(entries)).flat().map(uploadOf);
   const ignoredLast = all.slice(all.indexOf(counted.at(-1)!) + 1).flat().map(uploadOf);
   const attempts = counted.map((entries): Attempt => {
-    const [{attemptAt = '', version}] = entries as readonly [PlatformEntry];
+    const {attemptAt = '', version} = entries[0]!;
     const uploads = entries.map(uploadOf);
     return {path: uploads[0]!.path, uploads, attemptAt, ...version === undefined ? {} : {version}};
   });

@@ -5,7 +5,6 @@
  * schema 5 keep the order of their runs, and only within one run does the time decide.
  * Read next: people/people.ts; points/late-days.ts, which says what counts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {LabGrade} from '../model/grade';
 import type {HandInTime} from './hand-in-times';
 import type {HandIn} from './hand-ins';
@@ -36,10 +35,10 @@ export function inOrder(
 ): readonly HandIn[] {
   if (new Set(handIns.map(({submission}) => submission)).size < 2) return handIns;
   const runOf = ({at = ''}: HandIn): number => begun.findLastIndex(one => one <= at);
-  const runs = [...groupedBy(handIns, runOf)].sort(([a], [b]) => a - b);
+  const runs = [...Map.groupBy(handIns, runOf)].sort(([a], [b]) => a - b);
   return runs.flatMap(([number, run]) => {
     if (number < 0) return run;
-    const handInsBySubmission = groupedBy(run, ({submission}) => submission);
+    const handInsBySubmission = Map.groupBy(run, ({submission}) => submission);
     return [...handInsBySubmission.values()].sort(compareNewest).flat();
   });
 }

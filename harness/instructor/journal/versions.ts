@@ -6,7 +6,6 @@
  * Read next: arrivals.ts; former-versions.ts, for older gradings; points/late-days.ts, which says
  * which version counts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {LabFound} from '../model/found';
 import {isOfOtherLabs} from '../model/other-labs';
 import {
@@ -75,7 +74,7 @@ function listLabVersions(lab: number, handIns: readonly HandIn[]): readonly Vers
 /** The submission that was graded or seen last is at the end. */
 function listSubmitted(lab: number, handIns: readonly HandIn[]): readonly Submitted[] {
   const ofLab = handIns.filter(({asked}) => asked.includes(lab));
-  const newestFirst = groupedBy(ofLab.toReversed(), ({digest}) => digest);
+  const newestFirst = Map.groupBy(ofLab.toReversed(), ({digest}) => digest);
   return [...newestFirst].reverse().map(([digest, [newest]]) => {
     const lines = handIns.filter(handIn => handIn.digest === digest);
     return {

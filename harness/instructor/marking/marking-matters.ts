@@ -4,7 +4,6 @@
  * Read next: commands/course-reports.ts, which collects all matters.
  */
 import {findLab} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import {columnPoints, columnsOfClass} from '../model/extras';
 import {settledPoints} from '../model/grade';
@@ -37,7 +36,7 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
   const outdated = findOutdatedMarks(grades);
   const listItems = (cause: OutdatedMark['cause']): readonly MatterItem[] => {
     const marks = outdated.filter(mark => mark.cause === cause);
-    return [...groupedBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
+    return [...Map.groupBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
       .map(own => describeOutdatedRow(grades, own));
   };
   const excess = listSheetStudents(grades).flatMap(student => listExcess(grades, student));
@@ -168,7 +167,7 @@ function findColumnGaps(grades: ClassGrades): readonly Matter[] {
 
 /** Each assistant looks for their own group, so each group has its own short list. */
 function nameBySection(students: readonly SheetStudent[]): string {
-  const bySection = groupedBy(students, ({person}) => oneLine(person.student?.section ?? ''));
+  const bySection = Map.groupBy(students, ({person}) => oneLine(person.student?.section ?? ''));
   return [...bySection].map(([section, own]) => {
     const names = nameList(own.map(({label}) => label));
     return bySection.size === 1 ? names : `${own.length} in ${section || 'no group'}: ${names}`;

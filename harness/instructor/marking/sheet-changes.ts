@@ -7,7 +7,6 @@
  * what another copy has given only if the user says so.
  * Read next: sheet-copies.ts; sheet-edits.ts, which turns the changes into an act.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {isTextCell} from '../journal/acts';
@@ -65,7 +64,7 @@ export interface Comparison {
 export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetChanges {
   const {grades, location, reading = {}} = comparison;
   const given = listEarlierCells(grades, sheet.sheet);
-  const givenBySubject = groupedBy(given, ({subject}) => subject);
+  const givenBySubject = Map.groupBy(given, ({subject}) => subject);
   const cells = withoutRepeats(sheet, grades)
     .map(cell => compareCell(cell, givenBySubject.get(cell.subject) ?? [], comparison));
   const earlier = findEarlierFile(cells, given, location);
@@ -93,7 +92,7 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
     // Without a record, a refused value would pass for an edit once the file has gained others.
     repeated: !isOnlyRepeated || repeated.some(isRefusedValue) ? repeated : [],
     earlierKeeps: given.filter(({cell}) => cell === KEEP),
-    seenBySubject: groupedBy(seen, ({subject}) => subject),
+    seenBySubject: Map.groupBy(seen, ({subject}) => subject),
     ambiguous: isAmbiguous && !isAnswered ? lacking.map(describe) : [],
     copy,
     notes: [
@@ -200,7 +199,7 @@ function notesOnOtherCopies(
     return {source: file.source, text: describeGiven(grades, cell, file.copy)};
   });
   if (reading?.removeMissing === true) return naming('Taken back', values.map(({text}) => text));
-  const lines = [...groupedBy(values, ({source}) => source)].map(([source, own]) =>
+  const lines = [...Map.groupBy(values, ({source}) => source)].map(([source, own]) =>
     `Another copy of this sheet (${source}) has changed ${counted(own.length, 'more cell')}: ${
       nameList(own.map(({text}) => text))}`);
   return [

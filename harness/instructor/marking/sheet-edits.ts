@@ -4,7 +4,6 @@
  * Promises: a change replaces only the versions that the file's author has seen.
  * Read next: seen-entries.ts; changes.ts; commands/course-mark.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {CellName} from '../journal/acts';
 import type {Content, GivenCell} from '../journal/edits';
 import {earnedPoints} from '../model/grade';
@@ -43,9 +42,9 @@ export class SheetEdits {
   ) {
     this.changes = new Changes(grades);
     const {changed, repeated, sheet} = compared;
-    const cellsBySubject = groupedBy([...changed, ...repeated], ({subject}) => subject);
+    const cellsBySubject = Map.groupBy([...changed, ...repeated], ({subject}) => subject);
     for (const row of cellsBySubject.values()) {
-      for (const cells of groupedBy(row, ({cell}) => mainCell(cell)).values()) this.give(cells);
+      for (const cells of Map.groupBy(row, ({cell}) => mainCell(cell)).values()) this.give(cells);
     }
     for (const row of sheet.kept) this.keep(row);
   }

@@ -8,7 +8,6 @@
  * Read next: settled-names.ts; reports/anonymous-view.ts.
  */
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import {readableName} from '../../submission/intake/readable-name';
 import {findHiddenName, HIDDEN_NAME} from '../intake/platforms/moodle';
 import type {RecordedName} from '../intake/platforms/platform';
@@ -112,7 +111,7 @@ function listSharedNames(names: readonly RecordedName[]): readonly string[] {
     const {number, name = HIDDEN_NAME} = participant;
     return {number, name, wasHidden: platformName.name === undefined};
   });
-  const firstNames = [...groupedBy(participants, ({number}) => number).values()]
+  const firstNames = [...Map.groupBy(participants, ({number}) => number).values()]
     .map(([first]) => first!.name);
   const recorded = participants.filter(({wasHidden}) => wasHidden).map(({name}) => name);
   // One student has several numbers in a lab that several assignments grade.

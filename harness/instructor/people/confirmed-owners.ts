@@ -5,7 +5,6 @@
  * the upload is nobody's.
  * Read next: sightings.ts, which asks; points/unsure-matches.ts, which offers the matches.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, ConfirmedUpload} from '../journal/acts';
 import type {Student} from '../model/grade';
 import type {IdHistory} from './id-history';
@@ -22,7 +21,7 @@ export class ConfirmedOwners {
     const links = acts.flatMap(act => (act.type === 'confirm' ? act.items : []))
       .flatMap(({upload, who}) =>
         (upload === undefined ? [] : {...upload, students: who.flatMap(one => one.student ?? [])}));
-    this.linksByName = groupedBy(links, ({name}) => name);
+    this.linksByName = Map.groupBy(links, ({name}) => name);
   }
 
   ownersOf({submission, platformName}: Mention, lab: number | undefined): Owners | undefined {

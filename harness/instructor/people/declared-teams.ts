@@ -7,7 +7,6 @@
  * Read next: people.ts, which asks; course-folder/course-teams.ts, which reads the files.
  */
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import type {Member, RunLine} from '../journal/journal';
 import {
@@ -52,7 +51,7 @@ export class DeclaredTeams {
   private readonly teamsByPerson: ReadonlyMap<Person, TeamsByLab>;
   private readonly declaredLabs: ReadonlySet<number>;
   private readonly leavers = new Map<Person, Leaver>();
-  private readonly teamsBySpelling = computedOnce(() => groupedBy(
+  private readonly teamsBySpelling = computedOnce(() => Map.groupBy(
     this.all.flatMap(team => listSpellings(team.name).map(spelling => ({team, spelling}))),
     ({team, spelling}) => `${team.lab} ${groupKey(spelling)}`));
 

@@ -3,7 +3,6 @@
  *
  * Read next: upkeep/forget.ts; course-folder/forget-files.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {stemOf} from '../intake/open-file-tree';
 import {isTextCell} from '../journal/acts';
 import type {ActLine, Marks, StudentReference} from '../journal/acts';
@@ -41,7 +40,7 @@ export class ForgottenStudent {
   constructor(readonly person: Person, private readonly people: People) {
     const others = [...people.everybody].filter(([other]) => other !== person);
     this.ofOthers = new Set(others.flatMap(([, names]) => names));
-    const pseudonyms = [...groupedBy(people.listRevealed(), ({handIn}) => handIn.submission)]
+    const pseudonyms = [...Map.groupBy(people.listRevealed(), ({handIn}) => handIn.submission)]
       .filter(([, own]) => own.every(({authors}) => areSamePeople(authors, [person])))
       .map(([pseudonym]) => pseudonym);
     this.submissions = new Set([...people.everybody.get(person) ?? [], ...pseudonyms]

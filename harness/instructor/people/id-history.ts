@@ -6,7 +6,6 @@
  * student whose name fits. An id that a spreadsheet has changed never replaces its original.
  * Read next: register.ts, which then compares ids as they are; inputs/lists/saved-ids.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {lessChangedId, SimilarIds} from '../inputs/lists/saved-ids';
 import type {Student} from '../model/grade';
 import {haveNoNameInCommon, isSameName, plainKey} from '../model/name-keys';
@@ -170,7 +169,7 @@ export function accountKeys({email, canvasId, logins = []}: Student): readonly s
 }
 
 function findSharedAccounts(students: readonly Student[]): ReadonlySet<string> {
-  const uses = groupedBy(students.flatMap(accountKeys), account => account);
+  const uses = Map.groupBy(students.flatMap(accountKeys), account => account);
   return new Set([...uses].filter(([, all]) => all.length > 1).map(([account]) => account));
 }
 

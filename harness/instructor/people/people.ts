@@ -8,7 +8,6 @@
  */
 import {checksumOf} from '../../submission/checksum';
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
@@ -66,7 +65,7 @@ export class People {
   private readonly originals = new Map<HandIn, HandIn>();
   private readonly withdrawn: {person: Person; handIn: HandIn; lab: number; act: ActLine}[] = [];
   private readonly ownersByChecksum = computedOnce(() =>
-    groupedBy([...this.owners], ([{digest}]) => checksumOf(digest)));
+    Map.groupBy([...this.owners], ([{digest}]) => checksumOf(digest)));
   private readonly misreadParts = computedOnce(() =>
     this.parts.filter(({sighting}) => sighting.wasMisread));
 
@@ -320,7 +319,7 @@ export class People {
       ? JSON.stringify([...names])
       : handIns.map(one => `${numbers.get(this.original(one))} ${one.assignment}`).join(';'));
     const inClass = [...this.seen.values()].filter(({person}) => !this.removed.has(person));
-    return [...groupedBy(inClass, describe).values()];
+    return [...Map.groupBy(inClass, describe).values()];
   }
 
   /** A declared team keeps its name in the reports, whichever member has uploaded last. */

@@ -6,7 +6,6 @@
  * Read next: anonymity.ts; people.ts, which finds the owners.
  */
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import type {Anonymity} from './anonymity';
 import {platformNameIn} from './identity-keys';
@@ -22,14 +21,14 @@ export class RevealedUploads {
   private readonly hiddenByName: ReadonlyMap<string, readonly HandIn[]>;
   private readonly named: readonly HandIn[];
   private readonly membersByName = computedOnce(() =>
-    groupedBy(this.journal.runs.flatMap(({members}) => members), ({name}) => name));
+    Map.groupBy(this.journal.runs.flatMap(({members}) => members), ({name}) => name));
   private readonly namedByteKeys = computedOnce(() => new Set(this.named.flatMap(listByteKeys)));
   private readonly namedByNumber = computedOnce(() => {
     const newActIds =
       new Set(this.journal.acts.filter(({schema}) => schema >= NUMBERS_SCHEMA).map(({id}) => id));
     const entries = this.named.filter(({actIds: [grading = '']}) => newActIds.has(grading))
       .flatMap(handIn => this.listNumberKeys(handIn).map(key => ({key, handIn})));
-    return groupedBy(entries, ({key}) => key);
+    return Map.groupBy(entries, ({key}) => key);
   });
 
   constructor(
@@ -38,7 +37,7 @@ export class RevealedUploads {
   ) {
     const all = parts.map(({handIn}) => handIn);
     const hidden = all.filter(({submission}) => anonymity.isPseudonym(submission));
-    this.hiddenByName = groupedBy(hidden, ({submission}) => submission);
+    this.hiddenByName = Map.groupBy(hidden, ({submission}) => submission);
     this.named = all.filter(one => !one.isOldFormat && !this.hiddenByName.has(one.submission));
   }
 

@@ -6,7 +6,6 @@
  * Read next: points/reach.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIns} from '../journal/hand-ins';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {inTime, runsWithMembers} from '../journal/telling-runs';
@@ -22,7 +21,7 @@ interface RosterLine {
 export function findRosterExcuses(
   people: People, {runs, lists}: Pick<HandIns, 'runs' | 'lists'>,
 ): ReadonlyMap<Person, readonly number[]> {
-  const partsByName = groupedBy(people.parts, ({handIn}) => handIn.submission);
+  const partsByName = Map.groupBy(people.parts, ({handIn}) => handIn.submission);
   const findStudents = ({member, list, labs}: RosterLine): readonly Person[] => {
     const named = people.behind(member, list);
     if (named.length < 2) return named;

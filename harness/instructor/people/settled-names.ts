@@ -8,7 +8,6 @@
  * Read next: recorded-names.ts; sightings.ts, which asks.
  */
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import {findStudentPlace, listNumbered} from '../intake/platforms/brightspace-numbers';
 import type {Numbered} from '../intake/platforms/brightspace-numbers';
 import {repositoryPrefix} from '../intake/platforms/labels';
@@ -28,7 +27,8 @@ export class SettledNames {
   /** Each entry is there under both of its numbers. */
   private readonly entriesByNumber = computedOnce(() => {
     const entries = this.assignments().flatMap(names => this.settleNumbers(names));
-    return new Map([0, 1].flatMap(place => [...groupedBy(entries, ({numbers}) => numbers[place])]));
+    return new Map([0, 1].flatMap(place =>
+      [...Map.groupBy(entries, ({numbers}) => numbers[place])]));
   });
   private readonly prefixByRepository = computedOnce(() =>
     new Map(this.assignments().flatMap(listPrefixes)));

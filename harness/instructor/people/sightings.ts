@@ -10,7 +10,6 @@
  */
 import {definedFields} from '../../host/json';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {stemOf} from '../intake/open-file-tree';
 import type {PlatformName} from '../intake/submission';
 import type {Anonymity} from './anonymity';
@@ -143,7 +142,7 @@ export class Sightings {
       ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
     ].filter(({submission, students}) => submission !== '' && students.length > 0)
       .sort(compareClaims);
-    this.claimsByName = groupedBy(claims, ({submission}) => submission);
+    this.claimsByName = Map.groupBy(claims, ({submission}) => submission);
     this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
     this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
     this.parts = all.flatMap(handIn => this.partsOf(handIn));

@@ -4,7 +4,6 @@
  * Promises: an upload that a student may have a part in is no trial.
  * Read next: course-folder/export-columns.ts, which says who is staff.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {stemOf} from '../intake/open-file-tree';
 import type {Submission} from '../intake/submission';
@@ -49,7 +48,7 @@ function listStaffUploads(
   if (staff.length === 0) return [];
   const index = indexClassList([...classList, ...staff]);
   const ofStaff = new Set(staff.map(({student}) => student));
-  const linesByName = groupedBy(inGradebooks, ({name}) => name);
+  const linesByName = Map.groupBy(inGradebooks, ({name}) => name);
   return submissions.filter(submission => {
     const stated = (linesByName.get(submission.name) ?? [submission]).flatMap(studentsOf);
     const isNamed = stated.length > 1 ||

@@ -4,7 +4,6 @@
  * Promises: pure. A student has one standing, and no two standings have the same name.
  * Read next: people.ts, which finds the hand-ins; points/student-grade.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import type {Student} from '../model/grade';
 import type {Person} from './register';
@@ -35,7 +34,7 @@ const TELLING_KEYS = ['name', 'id', 'email', 'canvasId'] as const;
 /** A policy's word about '01' is meant for the students who have that name now. */
 export function makeStandings(all: readonly Work[]): readonly Standing[] {
   const newestNames = new Set(all.map(({names}) => names[0]));
-  const workByTitle = groupedBy(all, ({title}) => title);
+  const workByTitle = Map.groupBy(all, ({title}) => title);
   const nameByPerson = new Map([...workByTitle].flatMap(([title, same]) => {
     const people = same.flatMap(({constantTeam}) => constantTeam);
     return people.map(person => [person, nameApart(title, person, people)] as const);

@@ -4,7 +4,6 @@
  * Promises: only a roster, an id, an account, a Canvas number or the team's name decides.
  * Read next: loose-files.ts; declared-teams.ts, which finds the owners in the journal.
  */
-import {groupedBy} from '../../system/grouped-by';
 import {stemOf} from '../intake/open-file-tree';
 import type {Submission} from '../intake/submission';
 import type {Member} from '../journal/journal';
@@ -44,7 +43,7 @@ export function makeTeamWorkTest(
     if (named.length === 0) folderKeys.add(groupKey(submission.name));
     if (named.length === 1) for (const key of certainKeysOf(named[0]!)) uploaderKeys.add(key);
   }
-  const teams = labs.flatMap(lab => [...groupedBy(classList, member => member.teams?.[lab])]);
+  const teams = labs.flatMap(lab => [...Map.groupBy(classList, member => member.teams?.[lab])]);
   const keysWithWork = new Set(teams.flatMap(([name, members]) => {
     if (name === undefined) return [];
     const keys = members.flatMap(studentsOf).flatMap(certainKeysOf);

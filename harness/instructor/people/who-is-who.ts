@@ -6,7 +6,6 @@
  * Read next: rosters/roster.ts; rosters/platform-export.ts; points/policy-notes.ts.
  */
 import path from 'node:path';
-import {groupedBy} from '../../system/grouped-by';
 import {stemOf} from '../intake/open-file-tree';
 import {numberedBeside} from '../intake/platforms/canvas';
 import type {Submission} from '../intake/submission';
@@ -60,7 +59,7 @@ export function notesOnCopies(submissions: readonly Submission[]): readonly stri
   const ofNumbered = naming('Not graded, since the same name without its number is there (unpack ' +
     'each download into a folder of its own)', submissions.flatMap(({name, uploads = []}) =>
     numberedBeside(uploads.map(upload => upload.name)).map(file => `${file} of ${name}`)));
-  const twins = [...groupedBy(submissions, ({name}) => stemOf(name)).values()]
+  const twins = [...Map.groupBy(submissions, ({name}) => stemOf(name)).values()]
     .filter(same => same.length > 1)
     .map(same => same.map(({path: place}) => path.basename(place)).join(' and '));
   return [

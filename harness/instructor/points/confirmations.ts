@@ -7,7 +7,6 @@
  * Read next: reports/matters.ts; commands/course-confirm.ts.
  */
 import crypto from 'node:crypto';
-import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, ConfirmedItem} from '../journal/acts';
 import type {Grade} from '../model/grade';
 import {areSamePeople} from '../people/declared-teams';
@@ -161,7 +160,7 @@ function findSettled(classGrades: ClassGrades): Settled {
   const items = acts.flatMap(act => (act.type === 'confirm' ? act.items : []));
   // A student whose text has a code may have left since.
   const ofLeavers = {comments: [...people.removed].flatMap(person => entries.standing(person))};
-  const settled = {itemsByKey: groupedBy(items, keyOf), text: joinTexts([...grades, ofLeavers])};
+  const settled = {itemsByKey: Map.groupBy(items, keyOf), text: joinTexts([...grades, ofLeavers])};
   settledByGrades.set(classGrades, settled);
   return settled;
 }

@@ -6,7 +6,6 @@
  * Promises: pure. Clocks decide only which side counts, and never whether there is a dispute.
  * Read next: staff-entries.ts, which has the entries of a class.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {ActLine} from '../journal/acts';
 import type {Change, Content, Topic} from '../journal/edits';
 import {roundPoints} from '../model/grade';
@@ -116,7 +115,7 @@ function groupByEntry(versions: readonly Version[]): readonly (readonly Version[
     const [root, ...others] = new Set(listLineage(version).map(findRoot));
     for (const other of others) parentById.set(other, root!);
   }
-  return [...groupedBy(versions, version => findSlot(version) ?? findRoot(version.id)).values()];
+  return [...Map.groupBy(versions, version => findSlot(version) ?? findRoot(version.id)).values()];
 }
 
 function buildEntry(subject: Subject, versions: readonly Version[]): Entry {

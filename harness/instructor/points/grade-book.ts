@@ -7,7 +7,6 @@
  * Read next: student-grade.ts; reports/shared-feedback.ts, for partners whose grades differ.
  */
 import {isDeepStrictEqual} from 'node:util';
-import {groupedBy} from '../../system/grouped-by';
 import type {Grade} from '../model/grade';
 import type {Person} from '../people/register';
 import {studentsAmong} from '../people/standings';
@@ -44,7 +43,7 @@ export class GradeBook {
     const grades = this.standings.map(standing =>
       this.remember(unchanged?.get(standing.person) ?? gradeOf(standing, this.of), [standing]));
     if (this.of.isCourse) return grades;
-    return [...groupedBy(grades, grade => this.standingOf(grade).constantTeam).values()]
+    return [...Map.groupBy(grades, grade => this.standingOf(grade).constantTeam).values()]
       .flatMap(members => this.findGroupResult(members) ?? members)
       .sort((a, b) => (a.submission < b.submission ? -1 : 1));
   }

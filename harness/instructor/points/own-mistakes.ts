@@ -7,7 +7,6 @@ import {groupIntoProblems} from '../../report/problems';
 import type {Problem} from '../../report/problems';
 import {RULE_TABLE} from '../../rules/table';
 import {UNREADABLE} from '../../scenario/fault-watch';
-import {groupedBy} from '../../system/grouped-by';
 import type {Cause, LabGrade, ScenarioGrade, StaffComment} from '../model/grade';
 import {gradedSymptom} from './graded-problems';
 import {notLoaded} from './not-loaded';
@@ -48,7 +47,7 @@ export function findMistakes(lab: LabGrade): readonly OwnMistake[] {
   const firstWithoutRule = failures.find(test => nameByRule(test) === undefined);
   const named = worstFirst(lab, failures).map(({test, harm}) =>
     ({test, harm, ...nameAmong(test, failures) ?? nameByTest(firstWithoutRule!)}));
-  return [...groupedBy(named, ({name}) => name)].map(([name, own]) => ({
+  return [...Map.groupBy(named, ({name}) => name)].map(([name, own]) => ({
     id: `${lab.lab}/${name}`,
     title: own[0]!.title,
     harm: (own.find(({harm}) => harm === 'data') ?? own[0]!).harm,

@@ -14,7 +14,6 @@
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIns} from '../journal/hand-ins';
 import {runsWithMembers} from '../journal/telling-runs';
 import {groupKey} from '../model/group-names';
@@ -172,7 +171,7 @@ export class Reach {
 
 /** A team that is excused from a lab often hands in nothing, so only a roster has its members. */
 function listAbsentTeams(people: People, {runs}: HandIns): readonly TeamName<Person>[] {
-  const handInsByName = groupedBy([...people.owners.keys()], ({submission}) => submission);
+  const handInsByName = Map.groupBy([...people.owners.keys()], ({submission}) => submission);
   const isUsed = (name: string, lab: number): boolean =>
     handInsByName.get(name)?.some(({assignment}) => assignment.includes(lab)) === true;
   const newest = new Map<string, TeamName<Person>>();

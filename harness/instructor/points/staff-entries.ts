@@ -8,7 +8,6 @@
  */
 import {definedFields} from '../../host/json';
 import {computedOnce} from '../../system/computed-once';
-import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, Adjustment, CellName} from '../journal/acts';
 import type {Change, Owner} from '../journal/edits';
 import type {People} from '../people/people';
@@ -145,7 +144,7 @@ export class StaffEntries {
 
   /** Removed items stay twins if one act has removed them, so that they come back together. */
   private joinItems(): ReadonlyMap<string, readonly Entry[]> {
-    const groups = groupedBy(this.all(RUBRIC), ({lab, text, points, isRemoved, act}) =>
+    const groups = Map.groupBy(this.all(RUBRIC), ({lab, text, points, isRemoved, act}) =>
       JSON.stringify(isRemoved ? [act.id] : [lab, text, points]));
     return new Map([...groups.values()].flatMap(twins => twins.map(({id}) => [id, twins])));
   }

@@ -4,7 +4,6 @@
  * Promises: pure.
  * Read next: commands/moved-elsewhere.ts, which prints this.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {LabGrade} from '../model/grade';
 import {naming} from '../people/name-list';
 import type {StudentPair} from './point-changes';
@@ -19,7 +18,7 @@ export function explainStepPoints(pairs: readonly StudentPair[]): readonly strin
     const change = hasSteps(lab) ? 'now has step points' : 'has no step points any more';
     return {cause: `Lab ${lab.lab} ${change}`, label: after!.label};
   }));
-  return [...groupedBy(moves, ({cause}) => cause)].flatMap(([cause, ofLab]) =>
+  return [...Map.groupBy(moves, ({cause}) => cause)].flatMap(([cause, ofLab]) =>
     naming(`${cause}. That moves the points of`, ofLab.map(({label}) => label)));
 }
 

@@ -5,7 +5,6 @@
  * withdrawn.
  * Read next: people/confirmed-owners.ts; commands/match-matters.ts, which words them.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {ConfirmedItem} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import type {TeamPart} from '../people/declared-teams';
@@ -27,7 +26,7 @@ export interface UnsureMatches {
 export function listUnsureMatches(people: People): readonly UnsureMatches[] {
   return (['by name alone', 'by another lab'] as const).flatMap(how => {
     const unsure = listStandingParts(people).filter(part => isMatched(how, part));
-    const byLab = groupedBy(unsure, ({handIn}) => handIn.assignment[0]!);
+    const byLab = Map.groupBy(unsure, ({handIn}) => handIn.assignment[0]!);
     return [...byLab].sort(([a], [b]) => a - b).map(([lab, parts]) => {
       const facts = parts.map(({handIn, named}) =>
         JSON.stringify([describeUpload(handIn), named.map(({student}) => student?.id)])).sort();

@@ -6,7 +6,6 @@
  * that changes a verdict.
  * Read next: points/stand-in-runs.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {BrokenLab, LabGrade} from '../model/grade';
 
 const LIST = new Intl.ListFormat('en-GB');
@@ -49,7 +48,7 @@ function noticesOnUnwrittenLabs(labs: readonly LabGrade[]): readonly BrokenNotic
 /** A missing file is worth a notice only if the points come from its stand-in. */
 function noticesOnMissingFiles(labs: readonly LabGrade[]): readonly BrokenNotice[] {
   const affected = labs.filter(lab => lab.counted !== 'own' && missingInWords(lab) !== '');
-  return [...groupedBy(affected, missingInWords)].map(([files, group]) => ({
+  return [...Map.groupBy(affected, missingInWords)].map(([files, group]) => ({
     headline: `The files that were graded for ${nameGroup(group)} do not include ${files}.`,
     advice: explainPoints(group),
   }));
@@ -71,7 +70,8 @@ function noticesOnMistakes(labs: readonly LabGrade[]): readonly BrokenNotice[] {
 
 /** Labs share a notice if it would say the same of each. */
 function groupAlike(labs: readonly LabGrade[]): readonly (readonly LabGrade[])[] {
-  const groups = groupedBy(labs, lab => `${brokenInWords(lab)} ${lab.counted} ${repairHelps(lab)}`);
+  const groups =
+    Map.groupBy(labs, lab => `${brokenInWords(lab)} ${lab.counted} ${repairHelps(lab)}`);
   return [...groups.values()];
 }
 

@@ -6,7 +6,6 @@
  * Read next: ./formats/feedback-zip.ts; ./shared-feedback.ts.
  */
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import type {RunLine} from '../journal/journal';
 import {inTime} from '../journal/telling-runs';
 import {listWorksheets} from '../journal/worksheets';
@@ -99,7 +98,7 @@ function addPartnerFolders(
   const entries = findMoodleEntries(acts, people, lab);
   const worksheets = listParticipants(grades, lab);
   const answered = new Set(uploads.map(({name}) => platformNameIn(name)?.number));
-  const uploadsByOwner = groupedBy(uploads.flatMap(({owners}) => owners), person => person);
+  const uploadsByOwner = Map.groupBy(uploads.flatMap(({owners}) => owners), person => person);
   return uploads.map(upload => {
     const {name = '', number} = platformNameIn(upload.name) ?? {};
     if (number === undefined) return upload;
@@ -189,7 +188,7 @@ function findDownloads({downloads}: ClassGrades, labs: readonly number[]): reado
 }
 
 function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly StoredUpload[] {
-  const handInsByName = groupedBy([...people.owners.keys()], ({submission}) => submission);
+  const handInsByName = Map.groupBy([...people.owners.keys()], ({submission}) => submission);
   return members.flatMap(({name, uploads: files}) => {
     const handIns = handInsByName.get(name) ?? [];
     const handIn = handIns.findLast(({assignment}) => assignment.some(lab => labs.includes(lab)));
@@ -212,8 +211,8 @@ function joinCopies(
 ): readonly (readonly PlatformUpload[])[] {
   const keyOf = ({files, digest}: StoredUpload): string =>
     JSON.stringify([digest, files.map(file => CANVAS_FILE.exec(file)?.[1] ?? file).sort()]);
-  const copiesByKey = groupedBy(downloads.flat(), keyOf);
-  return downloads.map(uploads => [...groupedBy(uploads, keyOf)].map(([key, copies]) => {
+  const copiesByKey = Map.groupBy(downloads.flat(), keyOf);
+  return downloads.map(uploads => [...Map.groupBy(uploads, keyOf)].map(([key, copies]) => {
     const {digest, ...first} = copies[0]!;
     const all = copiesByKey.get(key)!;
     if (all.every(({name}) => name === first.name)) return first;

@@ -4,7 +4,6 @@
  * Promises: a student is in exactly one state, so the counts add up to the class.
  * Read next: points/refusals.ts.
  */
-import {groupedBy} from '../../system/grouped-by';
 import type {Grade} from '../model/grade';
 import {countMembers, isWaitingSender} from './senders';
 
@@ -74,7 +73,7 @@ export interface RefusalText {
 export function describeRefusals(grade: Grade): readonly RefusalText[] {
   if (isRefusedWhole(grade)) return [{place: 'all labs', reason: grade.refused!}];
   const {refusals = []} = grade;
-  const groups = groupedBy(refusals, ({lab, reason}) => `${labState(grade, lab)} ${reason}`);
+  const groups = Map.groupBy(refusals, ({lab, reason}) => `${labState(grade, lab)} ${reason}`);
   return [...groups.values()].map(group => {
     const {lab, reason} = group[0]!;
     const noun = group.length === 1 ? 'lab' : 'labs';

@@ -4,7 +4,6 @@
  * Read next: formats/report-maker.ts; commands/course-matters.ts, which collects them.
  */
 import {countOf} from '../../report/markup';
-import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
@@ -129,7 +128,7 @@ export function confirmableByLab(
   kind: string, items: readonly (MatterItem & Pick<Doubt, 'facts'>)[],
   {what, words}: {readonly what: string; readonly words: CountedWords}, grades: ClassGrades,
 ): readonly Matter[] {
-  const byLab = groupedBy(items, ({labs}) => labs?.[0] ?? 0);
+  const byLab = Map.groupBy(items, ({labs}) => labs?.[0] ?? 0);
   return [...byLab].sort(([a], [b]) => a - b).flatMap(([, own]) => {
     const matter = listingMatter(what, own.map(item => withTeam(item, grades)), words, IN_TEXT)[0]!;
     const people = [...new Set(own.flatMap(item => findTeam(item, grades)))];
@@ -208,7 +207,7 @@ export function listShown(items: readonly MatterItem[]): readonly string[] {
     (code === undefined ? shown : `${shown} [${code}]`);
   const describeForTeam = (item: MatterItem): string =>
     describe(item).replace(item.submission ?? '', name => item.team?.name ?? name);
-  const texts = [...groupedBy(items, describeForTeam)].flatMap(([text, own]) => {
+  const texts = [...Map.groupBy(items, describeForTeam)].flatMap(([text, own]) => {
     const memberCount = new Set(own.map(({submission}) => submission)).size;
     return memberCount === own[0]!.team?.size ? text : own.map(describe);
   });

@@ -8,7 +8,6 @@
  */
 import {UNREADABLE} from '../../scenario/fault-watch';
 import {addPoints, scorePart} from '../../scenario/points';
-import {groupedBy} from '../../system/grouped-by';
 import {roundPoints} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import {findMistakes} from '../points/own-mistakes';
@@ -44,7 +43,7 @@ export function rankClassMistakes(
 ): readonly ClassMistake[] {
   const made = grades.flatMap(grade => grade.labs.filter(({lab}) => labs.includes(lab))
     .flatMap(lab => mistakesMadeIn(grade, lab)));
-  const mistakes = [...groupedBy(made, ({id}) => id)].map(([id, cases]) => ({
+  const mistakes = [...Map.groupBy(made, ({id}) => id)].map(([id, cases]) => ({
     id, cases,
     title: cases[0]!.title,
     harm: (cases.find(({harm}) => harm === 'data') ?? cases[0]!).harm,

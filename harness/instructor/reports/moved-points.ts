@@ -9,7 +9,6 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
@@ -89,7 +88,7 @@ function hasGradedOldFiles({people}: ClassGrades, since: string): boolean {
   const fresh = handIns.filter(({grading}) => grading !== undefined && grading.at >= since);
   const labs = new Set(fresh.flatMap(handIn => handIn.labs.map(({lab}) => lab)));
   return [...labs].some(lab => {
-    const byFiles = groupedBy(handIns, handIn => ownFilesKey(handIn, lab));
+    const byFiles = Map.groupBy(handIns, handIn => ownFilesKey(handIn, lab));
     return fresh.some(handIn => byFiles.get(ownFilesKey(handIn, lab))!.length > 1);
   });
 }

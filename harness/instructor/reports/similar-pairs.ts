@@ -8,7 +8,6 @@
 import {stringify} from 'csv-stringify/sync';
 import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../../system/grouped-by';
 import {plainCell} from '../model/plain-text';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
@@ -66,7 +65,7 @@ export function listStandingPairs(
   const pairs = ordered.flatMap(finding => nameSides(finding, holders, findings.fileOf(finding))
     .flatMap(pair => unlessDismissed(pairForStaff(pair, grades.grades), finding, grades)));
   // Two clones may both have compared a lab.
-  const alike = groupedBy(pairs, ({labs, one, other, files}) =>
+  const alike = Map.groupBy(pairs, ({labs, one, other, files}) =>
     JSON.stringify([labs, [one.name, other.name].sort(), files?.toSorted()]));
   return [...alike.values()].map(([first]) => first!);
 }
@@ -94,9 +93,10 @@ function findHolders({grades, standingOf}: ClassGrades): Holders {
       key: `${lab} ${checksumOf(handIn.digest)}`, given: handIn.submission, row: grade.submission,
     }));
   }));
-  const entriesByKey = groupedBy(entries, ({key}) => key);
+  const entriesByKey = Map.groupBy(entries, ({key}) => key);
   return (lab, checksum) => {
-    const byGivenName = groupedBy(entriesByKey.get(`${lab} ${checksum}`) ?? [], ({given}) => given);
+    const byGivenName =
+      Map.groupBy(entriesByKey.get(`${lab} ${checksum}`) ?? [], ({given}) => given);
     return [...byGivenName.values()].map(([first]) => first!.row);
   };
 }
@@ -110,7 +110,7 @@ function nameSides(finding: PairFinding, holders: Holders, file: string): readon
     return listNames(one).flatMap(first => listNames(other).filter(second => second !== first)
       .map(second => ({lab, first, second})));
   });
-  const byNames = groupedBy(named, ({first, second}) => JSON.stringify([first, second]));
+  const byNames = Map.groupBy(named, ({first, second}) => JSON.stringify([first, second]));
   return [...byNames.values()].map(own => ({
     one: {name: own[0]!.first}, other: {name: own[0]!.second}, labs: own.map(({lab}) => lab),
     shareOfOne: one.share, shareOfOther: other.share, shared, files, regions, file,
@@ -119,10 +119,10 @@ function nameSides(finding: PairFinding, holders: Holders, file: string): readon
 
 /** Makes one matter for each comparison's labs. */
 export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter[] {
-  return [...groupedBy(pairs, ({labs}) => String(labs)).values()].map(own => {
+  return [...Map.groupBy(pairs, ({labs}) => String(labs)).values()].map(own => {
     const {labs} = own[0]!;
     const byNames =
-      groupedBy(own, ({one, other}) => JSON.stringify([one.name, other.name].sort()));
+      Map.groupBy(own, ({one, other}) => JSON.stringify([one.name, other.name].sort()));
     const items = [...byNames.values()].map(same => {
       const {one, other, open} = same.at(-1)!;
       return {shown: `${one.name} and ${other.name}`, names: [one.name, other.name], ...open};
@@ -146,7 +146,8 @@ export function pairsCsv(pairs: readonly ListedPair[]): string {
     'rank', 'kind', 'one', 'other', 'shared fingerprints', 'percent of one', 'percent of other',
     'tokens', 'file of one', 'from', 'to', 'file of other', 'from', 'to',
   ];
-  const pairsByKind = groupedBy(pairs, ({files}) => (files === undefined ? 'submission' : 'file'));
+  const pairsByKind =
+    Map.groupBy(pairs, ({files}) => (files === undefined ? 'submission' : 'file'));
   const rows = [...pairsByKind].flatMap(([kind, own]) => own.flatMap((pair, position) => {
     const {one, other, shared, shareOfOne, shareOfOther, regions} = pair;
     const head = [

@@ -7,7 +7,6 @@
  * Read next: near-names.ts; choose.ts, which takes files by their names.
  */
 import {splitPath} from '../file-rule';
-import {groupedBy} from '../../system/grouped-by';
 import {isProgramSource} from '../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
@@ -56,7 +55,7 @@ export function withLabNames(
   items: readonly HandedIn[], labFiles: ReadonlySet<string>, isFixed: (item: HandedIn) => boolean,
 ): {readonly items: readonly Named[]; readonly gaps: readonly Gap[]} {
   const labs = [...labFiles].map(splitPath);
-  const labsByKey = groupedBy(labs, lab => nearName(lab.file)?.key);
+  const labsByKey = Map.groupBy(labs, lab => nearName(lab.file)?.key);
   const folderOf = labFolders(items, new Set(labs.map(({folder}) => folder)));
   const named = items.map(item => {
     const {folder, file} = splitPath(item.name);
@@ -119,7 +118,7 @@ export function electiveFileNamed(file: string, labFiles: ReadonlySet<string>): 
 function labFolders(
   items: readonly HandedIn[], labFolderNames: ReadonlySet<string>,
 ): (folder: string) => string {
-  const namesByKey = groupedBy([...labFolderNames].filter(name => name !== ''), nearFolder);
+  const namesByKey = Map.groupBy([...labFolderNames].filter(name => name !== ''), nearFolder);
   const folders = new Set(items.map(({name}) => splitPath(name).folder)
     .filter(folder => !isSkipped(folder)));
   const renamed = new Map<string, string>();

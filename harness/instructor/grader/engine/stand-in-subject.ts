@@ -12,7 +12,6 @@ import {findInSource} from '../../../host/parsed-source';
 import type {Parser} from '../../../host/parsed-source';
 import {readKitFile} from '../../../parts/kit-files';
 import type {Subject} from '../../../scenario/subject';
-import {groupedBy} from '../../../system/grouped-by';
 import type {Stage} from '../sandbox/stage';
 import {addBuilds} from './compiled-labs';
 
@@ -49,7 +48,7 @@ function findAddedMembers(file: string, text: string): readonly AddedMember[] {
     .filter(({isPrivate}) => !isPrivate);
   if (given.length === 0) return [];
   const own = readPieces(text);
-  const added = [...groupedBy(given, ({className}) => className)]
+  const added = [...Map.groupBy(given, ({className}) => className)]
     .flatMap(([className, members]) => compareClasses(listMembers(className, own), members));
   const hasKeptMember = added.some(({needsOwnState}) => !needsOwnState);
   return hasKeptMember ? [...added, ...listRenamed(given, reference)] : added;
@@ -89,7 +88,7 @@ function listRenamed(given: readonly Member[], reference: string): readonly Adde
 
 /** The list includes the members of base classes in the same file. */
 function listMembers(className: string, pieces: readonly ClassPiece[]): readonly Member[] {
-  const piecesByClass = groupedBy(pieces, piece => piece.className);
+  const piecesByClass = Map.groupBy(pieces, piece => piece.className);
   const findPieces = (name: string): readonly ClassPiece[] => piecesByClass.get(name) ?? [];
   const family = new Set([className]);
   // The loop also visits the names that it adds.

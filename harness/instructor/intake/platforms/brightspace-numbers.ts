@@ -5,7 +5,6 @@
  * show that, so the course's earlier downloads decide for them.
  * Read next: brightspace.ts; people/settled-names.ts, which asks again once more is known.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import type {RecordedName} from './platform';
 
 export interface Numbered {
@@ -52,7 +51,7 @@ export function listNumbered(names: readonly RecordedName[]): readonly Numbered[
 function placeInClass(found: readonly Numbered[]): Place | undefined {
   if (countNames(found) < 2) return undefined;
   const places = PLACES.map(place => {
-    const groups = [...groupedBy(found, ({numbers}) => numbers[place]).values()];
+    const groups = [...Map.groupBy(found, ({numbers}) => numbers[place]).values()];
     const shared = groups.filter(group => countNames(group) > 1).length;
     return {place, count: groups.length, shared};
   });

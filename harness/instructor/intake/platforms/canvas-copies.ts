@@ -8,7 +8,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {groupedBy} from '../../../system/grouped-by';
 
 interface NumberedFile {
   readonly entry: fs.Dirent;
@@ -27,7 +26,7 @@ export function findCopies<File extends NumberedFile>(
 ): readonly (readonly File[])[] {
   const numbered = files.filter(({upload = ''}) => FILE_NUMBER.test(upload));
   const placeOf = ({entry}: File): string => path.join(folder, entry.name);
-  return [...groupedBy(numbered, ({upload, file}) => `${upload} ${file}`).values()]
+  return [...Map.groupBy(numbered, ({upload, file}) => `${upload} ${file}`).values()]
     .filter(copies => copies.length > 1)
     .filter(([first, ...others]) =>
       others.every(other => haveSameContent(placeOf(first!), placeOf(other))));

@@ -14,7 +14,6 @@ import {definedFields} from '../../../host/json';
 import {isNamedByLab} from '../../../submission/intake/imported-names';
 import {UUID_MARK} from '../../../submission/intake/near-names';
 import {readableName} from '../../../submission/intake/readable-name';
-import {groupedBy} from '../../../system/grouped-by';
 import {holdsCode, isArchive} from '../open-file-tree';
 import {findCopies, joinOwners} from './canvas-copies';
 import {listRecorded} from './platform';
@@ -97,7 +96,7 @@ function canvasEntry(entry: fs.Dirent): readonly CanvasEntry[] {
 function withNumberedGroups(
   found: readonly CanvasEntry[], records: Records,
 ): readonly CanvasEntry[] {
-  const namesakes = groupedBy(found, ({who}) => who);
+  const namesakes = Map.groupBy(found, ({who}) => who);
   return found.map(one => {
     const {who, user = '', upload = '', isLate} = one;
     const [, third, file = ''] = /^(\d{3,})_(.+)$/s.exec(one.file) ?? [];
@@ -139,7 +138,7 @@ function contradictory(
   found: readonly CanvasEntry[], numberOf: (one: CanvasEntry) => string | undefined,
 ): readonly CanvasEntry[] {
   const numbered = found.filter(one => numberOf(one) !== undefined && !GARBLED.test(one.who));
-  return [...groupedBy(numbered, one => numberOf(one)!).values()]
+  return [...Map.groupBy(numbered, one => numberOf(one)!).values()]
     .filter(group => new Set(group.map(ownerOf)).size > 1).flat();
 }
 
@@ -162,7 +161,7 @@ function submissionsOf(
     ...one, who: GARBLED.test(one.who) ? names.get(one.user) ?? one.who : one.who,
     team: teams.get(ownerOf(one)),
   }));
-  return [...groupedBy(whole, ownerOf).values()].flatMap(own => {
+  return [...Map.groupBy(whole, ownerOf).values()].flatMap(own => {
     const files = own.map(({file}) => file);
     return own.map(({team, ...one}) =>
       ({...entryOf(one, files), ...definedFields({team, fileNumber: one.upload})}));

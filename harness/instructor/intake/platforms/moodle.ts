@@ -6,7 +6,6 @@
  * Read next: platform.ts.
  */
 import {readableName} from '../../../submission/intake/readable-name';
-import {groupedBy} from '../../../system/grouped-by';
 import {CLASS_MIN} from './platform';
 import type {Platform} from './platform';
 
@@ -29,7 +28,7 @@ export const MOODLE_DOWNLOAD: Platform = {
     });
     const names = new Map(found.map(({who}) => [who, NUMBERED.exec(who)?.[1] ?? who]));
     const hidden = findHiddenName([...names.values()]);
-    return [...groupedBy(found, ({who}) => who)].flatMap(([who, own]) => {
+    return [...Map.groupBy(found, ({who}) => who)].flatMap(([who, own]) => {
       const {kind, end} = own.find(one => one.kind === 'file') ?? own[0]!;
       const number = NUMBERED.exec(who)?.[2];
       const name = names.get(who)!;

@@ -6,7 +6,6 @@
  * Read next: marking-matters.ts, which lists the same under "Before you upload".
  */
 import crypto from 'node:crypto';
-import {groupedBy} from '../../../system/grouped-by';
 import {earnedPoints, settledPoints} from '../../model/grade';
 import type {Side} from '../../points/entries';
 import {findTogetherIdOfSide} from '../../points/made-together';
@@ -142,7 +141,7 @@ function recallWork({marked: {grades, lab}, owner: {student}}: Field, {parts}: S
 function askAboutResubmission(fields: readonly Field[]): Question | undefined {
   if (fields.length === 0) return undefined;
   // A student may have several twins of one item, which are one mark to the reader.
-  const twins = groupedBy(fields, field =>
+  const twins = Map.groupBy(fields, field =>
     (field.stored!.kind === 'use' ? makeMarkRow(field).text : field));
   const rows = [...twins.values()].map(([first, ...others]) => makeMarkRow(first!, others));
   if (twins.size > 1) rows.push({text: '', decisions: keepOrRemove(fields)});

@@ -6,7 +6,6 @@
  * Read next: roster.ts; intake/platforms/canvas-copies.ts.
  */
 import {definedFields} from '../../../host/json';
-import {groupedBy} from '../../../system/grouped-by';
 import type {PlatformName, Submission} from '../../intake/submission';
 import type {HandIn} from '../../journal/hand-ins';
 import type {Student} from '../../model/grade';
@@ -54,7 +53,7 @@ export function joinRosterForms(submission: Submission, forms: readonly Submissi
   const isNamed = members.some(({id, email, name}) => id ?? email ?? name);
   const ofGroup = forms.find(form => form.students !== undefined);
   const students = ofGroup?.students ?? (isNamed ? members : []);
-  const timesByLab = groupedBy(
+  const timesByLab = Map.groupBy(
     forms.flatMap(({submittedAtByLab = {}}) => Object.entries(submittedAtByLab)), ([lab]) => lab);
   const earliestByLab = [...timesByLab]
     .map(([lab, times]) => [lab, findEarliest(times.map(([, time]) => time))!] as const);

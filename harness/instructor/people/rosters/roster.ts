@@ -11,7 +11,6 @@
  */
 import {definedFields} from '../../../host/json';
 import {allLabs} from '../../../scenario/labs';
-import {groupedBy} from '../../../system/grouped-by';
 import type {TimeColumn} from '../../inputs/lists/date-order';
 import {readGivenFile} from '../../inputs/lists/given-file';
 import {ListMistake} from '../../inputs/lists/list-mistake';
@@ -142,7 +141,7 @@ function findByStem(entries: ReadonlyMap<string, Entry>, {name}: Submission): En
 function presenceTest(submissions: readonly Submission[]): (entry: Entry) => boolean {
   const keyed = submissions.flatMap(studentsOf)
     .flatMap(student => keysOf(student).map(key => ({key, student})));
-  const byKey = groupedBy(keyed, ({key}) => key);
+  const byKey = Map.groupBy(keyed, ({key}) => key);
   const isPresent = (sought: Student): boolean => keysOf(sought)
     .flatMap(key => byKey.get(key) ?? [])
     .some(({student}) => !areNamesakes(student, sought));
@@ -336,7 +335,7 @@ class Roster {
     const lines = this.table.rows.map(({line}, row) =>
       ({line, file: this.cell(row, 'file'), student: this.studentIn(row).student ?? {}}));
     const numbered = lines.filter(({student}) => isNumericId(student.id ?? ''));
-    for (const [id, [first, ...others]] of groupedBy(numbered, ({student}) => student.id)) {
+    for (const [id, [first, ...others]] of Map.groupBy(numbered, ({student}) => student.id)) {
       const other = others.find(({file, student}) => {
         const isToldApart = file !== first!.file && student.email && first!.student.email &&
           haveNoNameInCommon(student.name ?? '', first!.student.name ?? '');

@@ -5,7 +5,6 @@
  * settles a doubt about it for the lab.
  * Read next: canvas-column.ts, which fills the cells; ../canvas-work.ts.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import {confirmableMatter, summarizeItems} from '../matters';
 import type {CountedWords, MatterItem} from '../matters';
@@ -101,7 +100,7 @@ function findUnequalPartners({column, cells}: FilledColumn, context: ReportConte
   const {canvasWork} = context;
   const isInDoubt = isAssignmentOfWork(column, context) &&
     canvasWork?.isGradedIndividually(column.lab) === false;
-  const cellsByName = groupedBy(cells, ({grade}) => grade?.submission);
+  const cellsByName = Map.groupBy(cells, ({grade}) => grade?.submission);
   const items = (isInDoubt ? canvasWork.listPartners(column.lab) : [])
     .map(team => team.flatMap(({submission}) => cellsByName.get(submission) ?? []))
     .flatMap(listOverwritten)

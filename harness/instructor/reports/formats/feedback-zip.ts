@@ -9,7 +9,6 @@
  * Read next: ../html/html-report.ts, for pages; intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
-import {groupedBy} from '../../../system/grouped-by';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
 import {nameList} from '../../people/name-list';
@@ -238,7 +237,7 @@ function tellPersonalParts(
 
 function planAnswer(upload: Upload): PlannedAnswer | readonly PlannedAnswer[] {
   const folders = upload.files.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
-  const foldersByOwner = groupedBy(folders, name => name.replace(/[a-z]+$/, ''));
+  const foldersByOwner = Map.groupBy(folders, name => name.replace(/[a-z]+$/, ''));
   const answers = [...foldersByOwner.values()]
     .map(own => own.find(name => name.endsWith('_file')) ?? own[0]!)
     .map(folder => ({upload, name: `${folder}/${PAGE}`, answering: barePage}));

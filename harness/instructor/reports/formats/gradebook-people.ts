@@ -6,7 +6,6 @@
  * Promises: a row is only taken for a download's that the platform itself has named so.
  * Read next: ../../people/register.ts; moodle-rows.ts.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import {canvasNumber, isRoundedId} from '../../inputs/lists/saved-ids';
 import type {Table} from '../../inputs/lists/table';
 import type {Student} from '../../model/grade';
@@ -64,7 +63,7 @@ export function studentsOnWorksheet(table: Table): readonly Student[] {
   const [name, email, id] = ['Full name', 'Email address', 'ID number']
     .map(title => table.columnOf(title)) as [number, number, number];
   const ids = table.rows.map((_, row) => table.idCell(row, id));
-  const rowsById = groupedBy(ids, text => text);
+  const rowsById = Map.groupBy(ids, text => text);
   // A spreadsheet may have rounded the ids, or made two of them equal.
   const usableId = (text: string): string =>
     (isRoundedId(text) || rowsById.get(text)!.length > 1 ? '' : text);

@@ -9,7 +9,6 @@
  * group without a passed test has none.
  * Read next: gradescope/results.ts.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import {sumOf} from '../../model/grade';
 import type {LabGrade, ScenarioGrade} from '../../model/grade';
 import {oneLine, plainText} from '../../model/plain-text';
@@ -31,7 +30,7 @@ export interface ScenarioGroup {
 
 /** In the order of the tests. A group with several visibilities is several groups. */
 export function groupsOf(lab: LabGrade): readonly ScenarioGroup[] {
-  const groups = groupedBy(lab.scenarios, ({part, section, group, isHidden, visibility}) =>
+  const groups = Map.groupBy(lab.scenarios, ({part, section, group, isHidden, visibility}) =>
     JSON.stringify([part, section, group, isHidden, visibility]));
   const all = [...groups.values()];
   const worths = shareOut(lab.pointsMost, all.map(group => sumOf(group, 'pointsMost')));
@@ -108,7 +107,7 @@ const TOLD_WHOLE = 3;
 export function groupText(group: ScenarioGroup, textMost?: number): string {
   let told = 0;
   const stopped = group.scenarios.filter(({card}) => card?.brokenFile !== undefined);
-  const firstOfEach = [...groupedBy(stopped, ({card, reason}) =>
+  const firstOfEach = [...Map.groupBy(stopped, ({card, reason}) =>
     JSON.stringify([card!.brokenFile, card!.hint ?? reason])).values()].map(alike => alike[0]!);
   const loadErrors = firstOfEach.map(test => plainText(test.text ?? reasonOf(test), textMost));
   const lines = group.scenarios.map(scenario => {

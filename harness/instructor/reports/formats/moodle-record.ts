@@ -8,7 +8,6 @@
  * Read next: moodle-status.ts; journal/worksheets.ts; commands/moodle-matters.ts.
  */
 import {definedFields} from '../../../host/json';
-import {groupedBy} from '../../../system/grouped-by';
 import type {Table} from '../../inputs/lists/table';
 import {newActAfter} from '../../journal/acts';
 import type {ActLine, StudentReference} from '../../journal/acts';
@@ -103,7 +102,7 @@ function referToStudents(
 }
 
 function findCommonest(dates: readonly (string | undefined)[]): readonly string[] {
-  const groups = [...groupedBy(sortDates(dates), date => date).values()];
+  const groups = [...Map.groupBy(sortDates(dates), date => date).values()];
   const countMax = Math.max(...groups.map(({length}) => length));
   return groups.filter(({length}) => length === countMax).map(([date]) => date!);
 }

@@ -4,7 +4,6 @@
  * Promises: plain text of bounded length; tells every point that was given or taken off, and why.
  * Read next: groups.ts.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import {alignColumns, counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../model/awaiting-time';
 import {gradedExtras} from '../../model/extras';
@@ -170,7 +169,7 @@ function remarks(grade: Grade): readonly string[] {
 }
 
 function commentLines({comments = []}: Grade): readonly string[] {
-  return [...groupedBy(comments, ({lab}) => String(lab))].flatMap(([lab, own]) =>
+  return [...Map.groupBy(comments, ({lab}) => String(lab))].flatMap(([lab, own]) =>
     ['', `Comments from the staff on lab ${lab}:`, ...own.map(commentLine)]);
 }
 

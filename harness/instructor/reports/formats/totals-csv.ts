@@ -7,7 +7,6 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {stepGainInWords} from '../../../scenario/step-point-words';
-import {groupedBy} from '../../../system/grouped-by';
 import {counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../model/awaiting-time';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
@@ -173,7 +172,7 @@ function describeCaps({lab, capped}: LabGrade): readonly string[] {
 
 /** The reasons are left out, because they may be long, or accuse the student of copying. */
 function describeAdjustments({adjustments = []}: Grade): readonly string[] {
-  return [...groupedBy(adjustments, ({lab}) => lab)].sort(([a], [b]) => a - b)
+  return [...Map.groupBy(adjustments, ({lab}) => lab)].sort(([a], [b]) => a - b)
     .flatMap(([lab, own]) => {
       const points = exactPoints(sumOf(own, 'points'));
       if (points === 0) return [];

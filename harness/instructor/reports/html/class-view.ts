@@ -5,7 +5,6 @@
  * Read next: ../anonymous-view.ts; class/class-page.ts.
  */
 import {allLabs} from '../../../scenario/labs';
-import {groupedBy} from '../../../system/grouped-by';
 import {studentsOf} from '../../model/grade';
 import type {Grade, LabGrade} from '../../model/grade';
 import {courseMoment, labClock} from '../../model/lateness';
@@ -158,7 +157,7 @@ export function nameForStaff(
 
 /** Namesakes are told apart by their ids, or else by their addresses or their submissions. */
 function distinguishNamesakes(grades: readonly Grade[]): ReadonlyMap<Grade, string> {
-  const groups = [...groupedBy(grades, grade => lettersOf(nameOf(grade))).values()];
+  const groups = [...Map.groupBy(grades, grade => lettersOf(nameOf(grade))).values()];
   return new Map(groups.filter(group => group.length > 1).flatMap(group => {
     const field = (['id', 'email'] as const).find(key =>
       new Set(group.flatMap(({student}) => student?.[key] ?? [])).size === group.length);

@@ -7,7 +7,6 @@
  * Read next: class/class-page.ts; student/student-page.ts.
  */
 import {computedOnce} from '../../../system/computed-once';
-import {groupedBy} from '../../../system/grouped-by';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
 import {gradeForStaff, isAnonymous, matterForStaff} from '../anonymous-view';
@@ -181,7 +180,7 @@ function describeLink(entry: Entry | undefined): unknown {
 function* staffFiles(
   {entries, rows, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
 ): Generator<ReportFile> {
-  const entriesBySection = groupedBy(entries, ({sections}) => sections[0] ?? '');
+  const entriesBySection = Map.groupBy(entries, ({sections}) => sections[0] ?? '');
   const ordered = [...entriesBySection.values()].flat()
     .sort((a, b) => Number(isAnonymous(a.grade)) - Number(isAnonymous(b.grade)));
   for (const [position, entry] of ordered.entries()) {

@@ -3,7 +3,6 @@
  *
  * Read next: ../similar-pairs.ts.
  */
-import {groupedBy} from '../../../system/grouped-by';
 import {HIDDEN_CODE} from '../anonymous-grade';
 import {FINDINGS} from '../findings';
 import type {Excerpt} from '../findings';
@@ -26,7 +25,8 @@ main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; p
 
 export function similarPage(pairs: readonly StandingPair[], kit: string): string {
   // Students with identical files make many pairs of one finding, whose code is shown once.
-  const firsts = new Set([...groupedBy(pairs, ({file}) => file).values()].map(([first]) => first));
+  const firsts =
+    new Set([...Map.groupBy(pairs, ({file}) => file).values()].map(([first]) => first));
   return page({
     kit,
     title: 'Similar code',

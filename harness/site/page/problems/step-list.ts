@@ -8,7 +8,6 @@ import {timeText} from '../../../picture/shapes';
 import {stepWords} from '../../../picture/steps';
 import type {RunEvent} from '../../../picture/timeline';
 import {button, byId, makeTag, paragraph} from '../../../player/page/elements';
-import {groupedBy} from '../../../system/grouped-by';
 import type {RanLine} from '../../engine/step-lines';
 import {placeLinks} from './card';
 import type {CardActions} from './card';
@@ -24,7 +23,7 @@ function withoutScript(event: RunEvent): RunEvent {
 }
 
 function listLinkedPlaces(lines: readonly RanLine[]): readonly RanLine[] {
-  const linesByFunction = groupedBy(lines, ({file, name}) => `${file} ${name}`);
+  const linesByFunction = Map.groupBy(lines, ({file, name}) => `${file} ${name}`);
   const mainLines = [...linesByFunction.values()].map(group => mainLine(group)!);
   return mainLines
     .filter((line, position) => position === 0 || line.changes.length > 0)

@@ -6,7 +6,6 @@
  * Promises: pure. A notice follows from dates alone, so it gives away no hidden score.
  * Read next: metadata.ts; ../../../commands/grade-one-setup.ts.
  */
-import {groupedBy} from '../../../../system/grouped-by';
 import {hoursLate} from '../../../model/calendar';
 import {deadlineFor, lastMomentMs} from '../../../model/due-day';
 import {courseMoment} from '../../../model/lateness';
@@ -75,7 +74,7 @@ function findConflicts(
   const lastMinute = (date: string): number => Math.floor(lastMomentMs(date, policy) / MINUTE_MS);
   // A lab without a date in the policy has got the student's date from Gradescope by now.
   const agreeing = [classDueAt, dueAt].map(lastMinute);
-  const labsByDate = groupedBy(dates.map(({lab}) => lab), lab => policy.labs[lab]?.due ?? dueAt);
+  const labsByDate = Map.groupBy(dates.map(({lab}) => lab), lab => policy.labs[lab]?.due ?? dueAt);
   return [...labsByDate].filter(([due]) => !agreeing.includes(lastMinute(due)))
     .map(([due, labs]) => {
       const clock = {timeZone: policy.timeZone, dueAt: due};

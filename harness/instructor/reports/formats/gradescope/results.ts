@@ -11,7 +11,6 @@
  * Takes: what a student may be told of each test (../../feedback.ts), not the whole grade.
  * Read next: ../summary.ts; autograder-zip.ts, which makes this run on Gradescope.
  */
-import {groupedBy} from '../../../../system/grouped-by';
 import {gradedExtras} from '../../../model/extras';
 import type {GradedExtra} from '../../../model/extras';
 import type {Grade} from '../../../model/grade';
@@ -110,7 +109,7 @@ export function gradescopeHeld(): GradescopeResults {
 
 /** Each visibility has its own room, so hidden failures shorten no visible text. */
 function testsThatFit(groups: readonly ScenarioGroup[]): readonly GradescopeTest[] {
-  const stages = [...groupedBy(groups, ({scenarios}) => scenarios[0]!.visibility).values()];
+  const stages = [...Map.groupBy(groups, ({scenarios}) => scenarios[0]!.visibility).values()];
   const tests = new Map(stages.flatMap(stage => fitInto(ALL_MOST / stages.length, stage)));
   return groups.map(group => tests.get(group)!);
 }

@@ -6,7 +6,6 @@
  * Read next: class-page.ts.
  */
 import {isWaitingSender} from '../../senders';
-import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../model/grade';
 import type {Grade, LabGrade} from '../../../model/grade';
 
@@ -95,7 +94,7 @@ export function pointsInLab(grades: readonly Grade[], lab: number): readonly num
 
 /** In the order of the labs. */
 export function labFigures(grades: readonly Grade[]): readonly LabFigures[] {
-  const byLab = groupedBy(grades.flatMap(grade => grade.labs), ({lab}) => lab);
+  const byLab = Map.groupBy(grades.flatMap(grade => grade.labs), ({lab}) => lab);
   return [...byLab.values()].map(labs => figuresOf(labs, grades))
     .sort((a, b) => a.lab.lab - b.lab.lab);
 }

@@ -6,7 +6,6 @@
  * Read next: mistake-list.ts; ../code/submitted-code.ts.
  */
 import type {CodePlace} from '../../../../report/failure-card';
-import {groupedBy} from '../../../../system/grouped-by';
 import {HIDDEN_CODE} from '../../anonymous-grade';
 import {isAnonymous} from '../../anonymous-view';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
@@ -52,7 +51,7 @@ export function mistakePage(mistake: ClassMistake, setting: MistakeSetting): str
     entry: entriesByGrade.get(made.grade)!,
     ...position < EXCERPTS_MAX ? findExcerpt(made, setting) : note('Their pages have the code.'),
   }));
-  const groups = [...groupedBy(excerpts, ({key}) => key).values()]
+  const groups = [...Map.groupBy(excerpts, ({key}) => key).values()]
     .sort((a, b) => b.length - a.length);
   const articles = groups.map(group => html`<article class="excerpt"><p>${
     joined(group.map(({entry}) => linkTo(entry, {up: '../', lab})), ', ')}</p>
@@ -104,7 +103,7 @@ function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Exce
 }
 
 function joinExcerpts(excerpts: readonly Excerpt[]): Excerpt {
-  const excerptsByKey = groupedBy(excerpts, ({key}) => key);
+  const excerptsByKey = Map.groupBy(excerpts, ({key}) => key);
   return {
     key: JSON.stringify([...excerptsByKey.keys()]),
     content: html`${[...excerptsByKey.values()].map(same => same[0]!.content)}`,

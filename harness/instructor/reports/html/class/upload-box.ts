@@ -5,7 +5,6 @@
  * The page of one lab counts what concerns only other labs.
  * Read next: ../flags.ts; commands/course-matters.ts.
  */
-import {groupedBy} from '../../../../system/grouped-by';
 import type {Matter} from '../../formats/report-maker';
 import {findConfirmCommand, NO_OBSTACLE} from '../../matters';
 import {linkTo} from '../class-view';
@@ -34,7 +33,7 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
   const concernsPage = ({labs}: Pick<Matter, 'labs'>): boolean =>
     lab === undefined || labs === undefined || labs.includes(lab);
   const flagged = view.entries.flatMap(entry => entry.flags.map(flag => ({...flag, entry})));
-  const flagsByKind = groupedBy(flagged.filter(concernsPage), ({kind}) => kind);
+  const flagsByKind = Map.groupBy(flagged.filter(concernsPage), ({kind}) => kind);
   const flagItems = Object.entries(PREDICATES).flatMap(([kind, [singular, plural]]) => {
     const flags = flagsByKind.get(kind as FlagKind) ?? [];
     const count = new Set(flags.map(({entry}) => entry)).size;

@@ -3,7 +3,6 @@
  *
  * Read next: class-states.ts, which says who is in which state.
  */
-import {groupedBy} from '../../../../system/grouped-by';
 import {isWaitingSender} from '../../senders';
 import {countStudents, isKnownToHaveNothing} from '../../lab-states';
 import type {State} from './class-states';
@@ -29,7 +28,7 @@ export function whoIsWhere(entries: readonly Entry[]): Content {
       }
     }
     // Labs with the same students share a line.
-    const lines = groupedBy([...groups].sort(([a = 0], [b = 0]) => a - b),
+    const lines = Map.groupBy([...groups].sort(([a = 0], [b = 0]) => a - b),
       ([, some]) => JSON.stringify(some.map(({grade}) => grade.submission)));
     return [...lines.values()].map(line => {
       const labs = line.flatMap(([lab]) => lab ?? []);

@@ -6,7 +6,6 @@
  * Read next: problem-card.ts; code-pane.ts; test-list.ts; lab-points.ts.
  */
 import {checksumOf} from '../../../../submission/checksum';
-import {groupedBy} from '../../../../system/grouped-by';
 import {writeTestCommand} from '../../../../system/test-command';
 import {settledPoints} from '../../../model/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../model/grade';
@@ -132,7 +131,7 @@ function unwrittenCard({name, scenarios}: LabGrade, pane: CodePane): Content {
   if (waiting.length === 0) return NOTHING;
   // A run on stand-ins has only the test's section in place of the function.
   const testsByFunction =
-    groupedBy(waiting, ({reason = ''}) => reason.replace(/^not written yet(: | \(.*)?/, ''));
+    Map.groupBy(waiting, ({reason = ''}) => reason.replace(/^not written yet(: | \(.*)?/, ''));
   const items = [...testsByFunction].map(([place, tests]) => {
     const missing = place !== '' ? pane.linkPlaces(brief(place, 300))
       : html`a function of this lab that is not written yet. Once the earlier labs pass, <code>${

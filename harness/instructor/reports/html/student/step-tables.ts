@@ -8,7 +8,6 @@
 import {scoreSteps} from '../../../../scenario/step-points';
 import type {StepScore} from '../../../../scenario/step-points';
 import {STEP_RULE} from '../../../../scenario/step-point-words';
-import {groupedBy} from '../../../../system/grouped-by';
 import {sumOf} from '../../../model/grade';
 import type {LabGrade} from '../../../model/grade';
 import type {Content} from '../markup';
@@ -19,7 +18,7 @@ const TITLES = ['Points passed', 'Points possible', 'Passed', 'The step earns'];
 /** A part that passes all its public tests, or none, needs no table. */
 export function stepTables(lab: LabGrade): Content {
   const tests = lab.scenarios.map(test => ({...test, points: test.pointsMost}));
-  const tables = [...groupedBy(tests, ({part}) => part)].flatMap(([part, ofPart]) => {
+  const tables = [...Map.groupBy(tests, ({part}) => part)].flatMap(([part, ofPart]) => {
     const scores = scoreSteps(ofPart);
     const passed = sumOf(scores, 'passed');
     return passed === 0 || passed === sumOf(scores, 'all') ? [] : [stepTable(lab, part, scores)];

@@ -3,7 +3,6 @@
  *
  * Read next: failure-details.ts.
  */
-import {groupedBy} from '../../../../system/grouped-by';
 import {sumOf} from '../../../model/grade';
 import type {LabGrade, ScenarioGrade} from '../../../model/grade';
 import {needsUnwrittenCode} from '../../../points/missing-files';
@@ -23,7 +22,7 @@ interface ListSetting {
 
 export function testList(lab: LabGrade, setting: ListSetting): Content {
   if (lab.scenarios.length === 0) return NOTHING;
-  const testsByPart = groupedBy(lab.scenarios, ({part = ''}) => part);
+  const testsByPart = Map.groupBy(lab.scenarios, ({part = ''}) => part);
   const parts = [...testsByPart].map(([letter, tests]) => {
     const name = letter === '' ? 'Other tests' : `Part ${lab.lab}${letter}`;
     const heading = testsByPart.size === 1
