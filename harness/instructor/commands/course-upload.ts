@@ -101,7 +101,7 @@ async function prepareUpload(course: CourseFolder, request: UploadRequest): Prom
   refuseUngraded([lab.number], journal.currentGrades());
   progress.show('Reading Moodle');
   const assignment = await findAssignment(site, course, [lab]);
-  const obstacle = findObstacle(assignment, lab.number, worthOf(course.policy, lab));
+  const obstacle = await findObstacle(assignment, lab.number, worthOf(course.policy, lab));
   if (obstacle !== undefined) throw new WrongUse(obstacle);
   const isBehind = journal.hasUnrecordedEdits() ||
     areReportsBehind(course.resultsFolder, journal.recordedGrades());
@@ -144,10 +144,16 @@ function describeDifference(row: Row): string {
     showPoints(row.wanted.points)} here`;
 }
 
-function describeComparison({rows, unlisted, departed}: Comparison): readonly string[] {
+function describeLeft(row: Row): readonly string[] {
+  const {step} = row;
+  return step.kind === 'left alone' ? [`${describeDifference(row)}, but ${step.reason}`] : [];
+}
+
+function describeComparison({rows, unlisted, waiting, departed}: Comparison): readonly string[] {
   const left = [
-    ...rows.flatMap(row =>
-      (row.step.kind === 'left alone' ? `${describeDifference(row)}, but ${row.step.reason}` : [])),
+    ...rows.flatMap(describeLeft),
+    ...waiting.map(participant =>
+      `  ${nameOf({participant})}: the grade is held back or in doubt, so Moodle keeps its own`),
     ...unlisted.map(grade => `  ${oneLine(studentsOf(grade)[0]?.name ?? grade.submission)}: ` +
       'has points here, but Moodle does not list this student, who may be suspended'),
     ...departed.map(participant =>
@@ -165,15 +171,18 @@ function countChanges(due: readonly Row[]): string {
     `notifies ${notifiedCount}`;
 }
 
-function tellOutcome({rows, unlisted}: Comparison, lost: readonly Row[], lab: number): number {
+function tellOutcome(
+  {rows, unlisted, waiting}: Comparison, lost: readonly Row[], lab: number,
+): number {
   const dueCount = rows.filter(isDue).length;
   const left = rows.filter(({step}) => step.kind === 'left alone');
   const differingCount = lost.length + unlisted.length + left.filter(hasOtherPoints).length;
   const graded = rows.filter(row => row.points !== undefined && !left.includes(row));
   const unreleasedCount = graded.filter(({holding}) => holding.unreleased !== undefined).length;
   const hiddenCount = graded.filter(({holding}) => holding.isHidden).length;
-  if (lost.length > 0) print('Sent, but Moodle does not show it:');
-  print(...lost.map(row =>
+  if (!lost.every(isDue)) print('Not sent:', ...lost.flatMap(describeLeft));
+  if (lost.some(isDue)) print('Sent, but Moodle does not show it:');
+  print(...lost.filter(isDue).map(row =>
     describeDifference(row) + (hasOtherPoints(row) ? '' : ', but the page differs')));
   if (unreleasedCount > 0) {
     print(`Students see ${counted(unreleasedCount, 'grade')} only once you change their marking ` +
@@ -182,7 +191,8 @@ function tellOutcome({rows, unlisted}: Comparison, lost: readonly Row[], lab: nu
   if (hiddenCount > 0) print(`The gradebook hides ${counted(hiddenCount, 'grade')} from students.`);
   const sent = dueCount === 0 ? 'Nothing was sent.'
     : `Sent and read back: ${dueCount - lost.length} of ${dueCount}.`;
-  print(`${sent} ${differingCount === 0 ? `Moodle has lab ${lab} as totals.csv has it.`
+  const rest = waiting.length === 0 ? '' : `, apart from ${counted(waiting.length, 'open grade')}`;
+  print(`${sent} ${differingCount === 0 ? `Moodle has lab ${lab} as totals.csv has it${rest}.`
     : `Moodle differs from totals.csv for ${counted(differingCount, 'student')}.`}`);
   return differingCount === 0 ? 0 : 1;
 }

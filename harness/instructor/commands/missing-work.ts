@@ -11,7 +11,9 @@ import {counted} from '../../world/text-layout';
 import type {CourseFolder} from '../course-folder/course';
 import {listReleases} from '../handout/releases';
 import type {ActLine} from '../journal/acts';
-import {listWorksheets, saysNoSubmission, saysReopened} from '../journal/worksheets';
+import {
+  FETCHED_SOURCE, listWorksheetActs, listWorksheets, saysNoSubmission, saysReopened,
+} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import {lastMomentMs} from '../model/due-day';
 import {oneLine} from '../model/plain-text';
@@ -60,9 +62,7 @@ export function findMissingWork(grades: ClassGrades): readonly Matter[] {
     const text = [
       `No submission for lab ${lab}, and no 0 yet`,
       ...causes.flatMap(cause => explain(cause, {withCode: hasSeveralCodes})),
-      listWorksheets(grades.acts, lab).length > 0
-        ? 'Grade their work, or give a fresh worksheet of all participants with --moodle'
-        : 'If there is more work, grade it or a fresh download of the whole class',
+      adviseSearch(lab, grades),
       'To excuse a student, use "excused" in course.json',
       `To give her more time, run: course extend NAME ${lab} DATE`,
       hasSeveralCodes ? 'Give 0 only to those who have handed in nothing'
@@ -74,6 +74,17 @@ export function findMissingWork(grades: ClassGrades): readonly Matter[] {
     return asRepeated(
       hasSeveralCodes ? [{...matter, codedItems}] : confirmableMatter(matter, causes[0]!.open));
   });
+}
+
+function adviseSearch(lab: number, {acts}: ClassGrades): string {
+  const newest = listWorksheetActs(acts, lab).at(-1);
+  if (newest === undefined) {
+    return 'If there is more work, grade it or a fresh download of the whole class';
+  }
+  return newest.type === 'grade' && newest.source === FETCHED_SOURCE
+    ? 'Look them up in Moodle, which hides a student who is suspended or filtered out of your ' +
+      `table of submissions. Then run: course grade ${lab}`
+    : 'Grade their work, or give a fresh worksheet of all participants with --moodle';
 }
 
 /** True if this act would give a 0. It must then be recorded, even if it repeats an earlier one. */

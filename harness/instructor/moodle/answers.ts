@@ -70,7 +70,6 @@ interface ParticipantAnswer {
 interface FlagsAnswer {
   readonly userid: number;
   readonly extensionduedate: number;
-  readonly workflowstate?: string | null;
 }
 
 export interface GradeItemAnswer {
@@ -83,7 +82,13 @@ export interface GradeItemAnswer {
 }
 
 export interface StatusAnswer {
-  readonly lastattempt?: {readonly graded: boolean};
+  readonly lastattempt: {
+    readonly graded: boolean;
+    /** With marking workflow, it is her marking state. */
+    readonly gradingstatus: string;
+    /** A member of a group gets one of her own when the group hands in. */
+    readonly submission?: {readonly attemptnumber: number};
+  };
   /** Moodle shows the grade and its plugins only once they are released. */
   readonly feedback?: {readonly grade?: GradeAnswer; readonly plugins?: readonly PluginAnswer[]};
   readonly previousattempts?: readonly {
@@ -100,6 +105,9 @@ type OfAssignments<Name extends string, Item> =
 export interface Answers {
   mod_assign_get_assignments:
     {readonly courses: readonly {readonly assignments: readonly AssignmentAnswer[]}[]};
+  /** Only a login that may edit the assignment gets its method. It is null for simple grading. */
+  core_course_get_course_module:
+    {readonly cm: {readonly advancedgrading?: readonly {readonly method: string | null}[]}};
   mod_assign_list_participants: readonly ParticipantAnswer[];
   mod_assign_get_participant: {readonly duedate: number};
   mod_assign_get_submissions: OfAssignments<'submissions', SubmissionAnswer>;
@@ -158,18 +166,22 @@ function ofAssignments(name: string, items: object): object {
 
 export const SCHEMAS: Readonly<Record<keyof Answers, object>> = {
   mod_assign_get_assignments: record({courses: list({assignments: ASSIGNMENTS})}),
+  core_course_get_course_module:
+    record({cm: record({}, {advancedgrading: list({method: {...TEXT, nullable: true}})})}),
   mod_assign_list_participants: list({id: INTEGER, fullname: TEXT},
     {email: TEXT, idnumber: TEXT, groupid: INTEGER, groupname: TEXT}),
   mod_assign_get_participant: record({duedate: INTEGER}),
   mod_assign_get_submissions: ofAssignments('submissions', SUBMISSION),
-  mod_assign_get_submission_status: record({}, {
-    lastattempt: record({graded: {type: 'boolean'}}),
+  mod_assign_get_submission_status: record({
+    lastattempt: record({graded: {type: 'boolean'}, gradingstatus: TEXT},
+      {submission: record({attemptnumber: INTEGER})}),
+  }, {
     feedback: record({}, {grade: GRADE, plugins: PLUGINS}),
     previousattempts:
       list({attemptnumber: INTEGER}, {submission: SUBMISSION, feedbackplugins: PLUGINS}),
   }),
-  mod_assign_get_user_flags: ofAssignments('userflags',
-    record(integers('userid', 'extensionduedate'), {workflowstate: {...TEXT, nullable: true}})),
+  mod_assign_get_user_flags:
+    ofAssignments('userflags', record(integers('userid', 'extensionduedate'))),
   mod_assign_get_user_mappings: ofAssignments('mappings', record(integers('id', 'userid'))),
   mod_assign_get_grades: ofAssignments('grades', GRADE),
   mod_assign_save_grade: {type: 'null'},

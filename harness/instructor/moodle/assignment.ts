@@ -73,10 +73,10 @@ function describeWayByFiles(lab: number): string {
 }
 
 /** Returns the reason why grades cannot be sent to the assignment, if there is one. */
-export function findObstacle(
+export async function findObstacle(
   assignment: Assignment, lab: number, pointsMax: number,
-): string | undefined {
-  const {shown, grade, maxattempts, attemptreopenmethod, configs} = assignment;
+): Promise<string | undefined> {
+  const {site, cmid, shown, grade, maxattempts, attemptreopenmethod, configs} = assignment;
   if (grade <= 0) {
     return `${shown} has ${grade < 0 ? 'a scale' : 'no grades'} in Moodle: under "Grade", set ` +
       `its type to "Point", and its maximum to ${pointsMax}`;
@@ -91,6 +91,16 @@ export function findObstacle(
   }
   const hasFiles = configs.some(({subtype, plugin, name, value}) =>
     subtype === 'assignfeedback' && plugin === 'file' && name === 'enabled' && value === '1');
-  return hasFiles ? undefined
-    : `${shown} would drop the students' pages: tick "Feedback files" in its settings in Moodle`;
+  if (!hasFiles) {
+    return `${shown} would drop the students' pages: tick "Feedback files" in its settings in ` +
+      'Moodle';
+  }
+  const {cm: {advancedgrading}} = await site.call('core_course_get_course_module', {cmid});
+  if (advancedgrading === undefined) {
+    return `Moodle does not tell your login whether ${shown} has a rubric, whose marks a save ` +
+      'would erase: use the login of a teacher who may edit it';
+  }
+  return advancedgrading.every(({method}) => !method) ? undefined
+    : `${shown} has a rubric or a marking guide, so each save would erase a grade: set "Grading ` +
+      'method" to "Simple direct grading"';
 }

@@ -36,6 +36,8 @@ export interface Cells {
   readonly strangers: readonly Participant[];
   /** These have points in the lab, but Moodle does not list them. */
   readonly unlisted: readonly Grade[];
+  /** Their grades are held back or in doubt. */
+  readonly waiting: readonly Participant[];
 }
 
 const MINUTE_MS = 60_000;
@@ -57,8 +59,10 @@ export function findCells(
     return {participant, grade, points, mayBeNamesake: mayBeNamesake === true};
   });
   const listed = new Set(matched.grades.values());
+  const withCell = new Set(cells.map(({participant}) => participant));
   return {
     cells, strangers: participants.filter((_, row) => !matched.grades.has(row)),
+    waiting: participants.filter((one, row) => matched.grades.has(row) && !withCell.has(one)),
     unlisted: candidates.filter(grade =>
       !listed.has(grade) && !isWaitingSender(grade) && surePoints(grade, {lab}) !== undefined),
   };

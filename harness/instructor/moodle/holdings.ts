@@ -35,9 +35,18 @@ export interface Holding {
   readonly isOfEarlierAttempt: boolean;
   /** True if the gradebook hides the grade from her. */
   readonly isHidden: boolean;
-  /** It is present while marking workflow hides her grade. The time is 0 if nobody has saved it. */
+  /**
+   * It is present while marking workflow hides her grade. The time is 0 if nobody has saved it, and
+   * NaN if Moodle does not say.
+   */
   readonly unreleased?: {readonly savedSeconds: number};
+  /** It is empty without marking workflow. */
+  readonly workflowState: string;
+  /** This text changes with her marking state, and with any save that Moodle shows. */
+  readonly stamp: string;
 }
+
+type Contents = Omit<Holding, 'workflowState' | 'stamp'>;
 
 export function digestPage(content: Uint8Array): string {
   return crypto.hash('sha256', content).slice(0, 16);
@@ -47,8 +56,10 @@ export function digestPage(content: Uint8Array): string {
 export async function readHoldings(
   assignment: Assignment, participants: readonly Participant[],
 ): Promise<readonly Holding[]> {
-  const {site, id, cmid, markingworkflow, shown} = assignment;
+  const {site, cmid, shown} = assignment;
   if (participants.length === 0) return [];
+  // The statuses come first, so any save after the gradebook's answer changes a stamp.
+  const statuses = await mapRequests(participants, one => readStatus(assignment, one));
   const {usergrades} =
     await site.call('gradereport_user_get_grade_items', {courseid: site.course.courseId});
   const items = new Map(usergrades.map(({userid, gradeitems}) =>
@@ -57,22 +68,52 @@ export async function readHoldings(
     throw new WrongUse(`Moodle's gradebook does not show ${shown} to your login: use that of a ` +
       'teacher who may see all grades');
   }
-  const statuses = await mapRequests(participants, one => readStatus(assignment, one));
-  const grades = markingworkflow === 0 ? []
-    : (await site.call('mod_assign_get_grades', {'assignmentids[0]': id}))
-      .assignments.flatMap(one => one.grades);
-  return mapRequests([...participants.entries()], async ([position, {userId, workflowState}]) => {
-    const [status, item = {graderaw: NaN}] = [statuses[position]!, items.get(userId)];
-    if (markingworkflow === 0 || workflowState === 'released') {
-      return readReleased(assignment, status, item);
+  const grades = statuses.every(status => isReleased(assignment, status))
+    ? undefined : await readGrades(assignment);
+  return mapRequests([...participants.entries()], async ([position, participant]) => {
+    const [status, item = {graderaw: NaN}] = [statuses[position]!, items.get(participant.userId)];
+    const workflowState = assignment.markingworkflow === 0 ? '' : status.lastattempt.gradingstatus;
+    if (isReleased(assignment, status)) {
+      const stamp = makeStamp(status, 0);
+      return {...await readReleased(assignment, status, item), workflowState, stamp};
     }
-    return describeUnreleased(grades.find(({userid}) => userid === userId), status, item);
+    const grade = grades?.get(participant.userId);
+    const stamp = makeStamp(status, findSavedSeconds(grade));
+    return {...describeUnreleased(participant, {grade, status, item}), workflowState, stamp};
   });
+}
+
+/** Returns the stamp that her holding has now. @throws WrongUse */
+export async function readStamp(assignment: Assignment, participant: Participant): Promise<string> {
+  const status = await readStatus(assignment, participant);
+  return makeStamp(status,
+    isReleased(assignment, status) ? 0 : await readSavedSeconds(assignment, participant));
+}
+
+/** Returns the time at which her grade was last saved, or 0. @throws WrongUse */
+export async function readSavedSeconds(
+  assignment: Assignment, {userId}: Participant,
+): Promise<number> {
+  return findSavedSeconds((await readGrades(assignment)).get(userId));
+}
+
+function makeStamp({lastattempt, feedback}: StatusAnswer, savedSeconds: number): string {
+  return JSON.stringify([lastattempt.gradingstatus, feedback?.grade?.timemodified,
+    readPoints(feedback?.grade), feedback?.plugins, savedSeconds]);
+}
+
+function isReleased({markingworkflow}: Assignment, {lastattempt}: StatusAnswer): boolean {
+  return markingworkflow === 0 || lastattempt.gradingstatus === 'released';
+}
+
+async function readGrades({site, id}: Assignment): Promise<ReadonlyMap<number, GradeAnswer>> {
+  const {assignments} = await site.call('mod_assign_get_grades', {'assignmentids[0]': id});
+  return new Map(assignments.flatMap(({grades}) => grades).map(grade => [grade.userid, grade]));
 }
 
 async function readReleased(
   {site}: Assignment, {feedback, previousattempts = []}: StatusAnswer, item: GradeItemAnswer,
-): Promise<Holding> {
+): Promise<Contents> {
   const own = listFiles(feedback?.plugins);
   const points = item.graderaw ?? undefined;
   const isOfEarlierAttempt = previousattempts.length > 0 && points !== undefined &&
@@ -90,18 +131,24 @@ async function readReleased(
 }
 
 /** Moodle's list of grades lacks the members of a group that has handed in nothing. */
-function describeUnreleased(
-  grade: GradeAnswer | undefined, {lastattempt}: StatusAnswer, item: GradeItemAnswer,
-): Holding {
+function describeUnreleased({group, submission}: Participant, {grade, status, item}: {
+  grade: GradeAnswer | undefined; status: StatusAnswer; item: GradeItemAnswer;
+}): Contents {
   const {frozen, isHidden} = describeItem(item);
-  const isUnlisted = grade === undefined && lastattempt?.graded === true;
-  const points = isUnlisted ? NaN : readPoints(grade);
-  const savedSeconds = grade !== undefined && grade.grader > 0 ? grade.timemodified : 0;
+  const isHiddenMark = grade === undefined && status.lastattempt.graded;
+  const points = isHiddenMark ? NaN : readPoints(grade);
+  const isListed = group === undefined ||
+    status.lastattempt.submission?.attemptnumber === (submission?.attemptnumber ?? 0);
+  const savedSeconds = isListed ? findSavedSeconds(grade) : NaN;
   return {
     frozen, isHidden, points: frozen === undefined ? points : item.graderaw ?? undefined,
     page: undefined, isKitsPage: false, otherFiles: [], comment: undefined,
     isOfEarlierAttempt: false, unreleased: {savedSeconds},
   };
+}
+
+function findSavedSeconds(grade: GradeAnswer | undefined): number {
+  return grade !== undefined && grade.grader > 0 ? grade.timemodified : 0;
 }
 
 function describeItem(item: GradeItemAnswer): Pick<Holding, 'frozen' | 'isHidden'> {

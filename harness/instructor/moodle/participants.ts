@@ -23,7 +23,6 @@ export interface Participant {
   readonly submission: SubmissionAnswer | undefined;
   /** The end of her extension, or 0. */
   readonly extensionSeconds: number;
-  readonly workflowState: string;
 }
 
 /** A student who has no number gets one from here on, where Moodle has none of its own. */
@@ -53,7 +52,6 @@ export async function listParticipants(assignment: Assignment): Promise<readonly
       submission: submissions.find(one =>
         (hasGroups ? one.userid === 0 && one.groupid === groupid : one.userid === userId)),
       extensionSeconds: flags.get(userId)?.extensionduedate ?? 0,
-      workflowState: flags.get(userId)?.workflowstate ?? '',
     };
   });
 }

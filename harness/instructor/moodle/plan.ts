@@ -36,6 +36,7 @@ export function planStep(wanted: Wanted, holding: Holding, history: OwnHistory):
     return isOwn && isUntouched ? {kind: 'send'}
       : leaveAlone('Moodle hides what staff may have saved there, until you release the grade');
   }
+  if (!isOwn) return leaveAlone('Moodle\'s gradebook does not list this student');
   const files = [...otherFiles, ...hasOwnPage(wanted, holding, history) ? [] : [PAGE_NAME]];
   if (files.length === 0) return {kind: 'send'};
   return leaveAlone(`a save would delete somebody else's file: ${oneLine(files.join(', '))}`);
@@ -50,12 +51,10 @@ export function isHeld(wanted: Wanted, holding: Holding, {sent}: OwnHistory): bo
   const {points, page, unreleased} = holding;
   if (unreleased === undefined) return isEqualTo(points)(wanted.points) && page === wanted.page;
   const last = sent.at(-1);
-  const isSaved = last?.isRead === true || Number.isNaN(points) ||
-    unreleased.savedSeconds !== (sent[0]?.savedSeconds ?? 0);
+  const isSaved = last?.isRead === true || unreleased.savedSeconds !== (sent[0]?.savedSeconds ?? 0);
   // One request saves both, so the page has arrived if its grade has.
   const known = isSaved ? last : sent.find(({isRead}) => isRead);
-  const knownPoints = Number.isNaN(points) ? known?.points ?? NaN : points;
-  return isEqualTo(knownPoints)(wanted.points) && known?.page === wanted.page;
+  return isEqualTo(points)(wanted.points) && known?.page === wanted.page;
 }
 
 function hasOwnPage(wanted: Wanted, holding: Holding, history: OwnHistory): boolean {

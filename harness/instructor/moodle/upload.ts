@@ -2,7 +2,8 @@
  * Brings one assignment in line with a lab's grades: it compares, sends, and reads back.
  *
  * Promises: the journal has each grade before Moodle does, so a repeat finishes a killed run. A
- * save keeps the comment and the workflow state, and is for one student, even in a group.
+ * save keeps the comment and the workflow state, and is for one student, even in a group. It is
+ * left out if somebody else has saved since the comparison.
  * Read next: cells.ts; plan.ts; commands/course-upload.ts.
  */
 import {definedFields} from '../../host/json';
@@ -12,7 +13,7 @@ import type {ClassGrades} from '../points/class-grades';
 import type {Assignment} from './assignment';
 import {findCells, makeNewsSearch} from './cells';
 import type {Cell} from './cells';
-import {digestPage, PAGE_NAME, readHoldings} from './holdings';
+import {digestPage, PAGE_NAME, readHoldings, readSavedSeconds, readStamp} from './holdings';
 import type {Holding} from './holdings';
 import {listParticipants} from './participants';
 import type {Participant} from './participants';
@@ -26,12 +27,16 @@ export interface Row extends Cell {
   readonly wanted: Wanted;
   readonly holding: Holding;
   readonly step: Step;
+  /** The time of the kit's save, if it has just sent an unreleased grade. */
+  readonly savedSeconds?: number;
 }
 
 export interface Comparison {
   readonly rows: readonly Row[];
   /** These have points in the lab, but Moodle does not list them. */
   readonly unlisted: readonly Grade[];
+  /** Their grades are held back or in doubt, so Moodle keeps whatever it has. */
+  readonly waiting: readonly Participant[];
   /** The kit has sent these a grade, but they have left the course's class. */
   readonly departed: readonly Participant[];
 }
@@ -59,7 +64,8 @@ export class LabUpload {
   /** It changes nothing. */
   async compare(): Promise<Comparison> {
     const {assignment, source: {grades, lab, makePage}} = this;
-    const {cells, strangers, unlisted} = findCells(await listParticipants(assignment), grades, lab);
+    const {cells, strangers, unlisted, waiting} =
+      findCells(await listParticipants(assignment), grades, lab);
     const holdings = await readHoldings(assignment, cells.map(({participant}) => participant));
     const findNews = makeNewsSearch(assignment, grades, lab);
     const rows = await mapRequests([...cells.entries()], async ([position, cell]) => {
@@ -72,22 +78,23 @@ export class LabUpload {
     });
     const departed =
       strangers.filter(one => this.sent.findHistory(one).sent.at(-1)?.points !== undefined);
-    return {rows, unlisted, departed};
+    return {rows, unlisted, waiting, departed};
   }
 
-  /** Returns the rows that were sent and did not arrive, with what Moodle holds now. */
+  /** Returns the rows that were due and did not arrive, with what Moodle holds now. */
   async send(rows: readonly Row[], onSaved: (count: number) => void): Promise<readonly Row[]> {
     const due = rows.filter(({step}) => step.kind === 'send');
     this.sent.add(due.map(({participant, grade, wanted}) => ({participant, grade, ...wanted})));
     let count = 0;
-    await mapRequests(due, async row => {
-      await this.sendRow(row);
+    const tried = await mapRequests(due, async row => {
+      const outcome = await this.sendRow(row);
       onSaved(++count);
+      return outcome;
     });
     const holdings = await readHoldings(this.assignment, due.map(({participant}) => participant));
-    const read = due.map((row, position) => ({...row, holding: holdings[position]!}));
-    const lost = read.filter(({participant, wanted, holding}) =>
-      !isHeld(wanted, holding, this.sent.findHistory(participant)));
+    const read = tried.map((row, position) => ({...row, holding: holdings[position]!}));
+    const lost = read.filter(({participant, wanted, holding, step}) =>
+      step.kind !== 'send' || !isHeld(wanted, holding, this.sent.findHistory(participant)));
     const found = rows.filter(row => row.step.kind === 'same' && this.isUnrecorded(row));
     this.sent.add([...found, ...read.filter(row => !lost.includes(row))].map(recordAsRead));
     return lost;
@@ -107,17 +114,24 @@ export class LabUpload {
     return last.isRead !== true || last.points !== wanted.points || last.page !== wanted.page;
   }
 
-  private async sendRow(row: Row): Promise<void> {
+  private async sendRow(row: Row): Promise<Row> {
     const {site} = this.assignment;
-    const {grade, points, holding} = row;
+    const {participant, grade, points, holding} = row;
     const area = points === undefined
       ? (await site.call('core_files_get_unused_draft_itemid')).itemid
       : await site.upload(PAGE_NAME, this.source.makePage(grade));
+    // A large class takes minutes, while tutors mark on.
+    if (await readStamp(this.assignment, participant) !== holding.stamp) {
+      return {...row, step: leaveAlone('somebody has just saved there, so run this command again')};
+    }
     if (points === undefined && holding.isOfEarlierAttempt) {
       // Moodle ignores the clearing of an attempt that has no grade, and keeps the gradebook's.
       await this.save(row, holding.points!, area);
     }
     await this.save(row, points ?? NO_GRADE, area);
+    if (holding.unreleased === undefined) return row;
+    // A tutor may save again before the class is read back.
+    return {...row, savedSeconds: await readSavedSeconds(this.assignment, participant)};
   }
 
   private async save({participant, holding}: Row, points: number, area: number): Promise<void> {
@@ -125,15 +139,14 @@ export class LabUpload {
     await this.assignment.site.call('mod_assign_save_grade', {
       assignmentid: this.assignment.id, userid: participant.userId, grade: points,
       attemptnumber: NEWEST_ATTEMPT, addattempt: 0, applytoall: 0,
-      workflowstate: participant.workflowState, 'plugindata[files_filemanager]': area,
+      workflowstate: holding.workflowState, 'plugindata[files_filemanager]': area,
       'plugindata[assignfeedbackcomments_editor][text]': text,
       'plugindata[assignfeedbackcomments_editor][format]': format,
     });
   }
 }
 
-function recordAsRead({participant, grade, wanted, holding}: Row): Recorded {
-  const savedSeconds = holding.unreleased?.savedSeconds;
+function recordAsRead({participant, grade, wanted, savedSeconds}: Row): Recorded {
   return {participant, grade, ...wanted, isRead: true, ...definedFields({savedSeconds})};
 }
 

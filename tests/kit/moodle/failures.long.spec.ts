@@ -28,6 +28,11 @@ const SETTINGS = {
   'Feedback files': ['"plugin":"file","subtype":"assignfeedback"', '"plugin":"","subtype":""'],
 } as const;
 
+const GRADING_METHODS = {
+  'a rubric or a marking guide': ['"method":null', '"method":"rubric"'],
+  'a teacher who may edit it': ['"advancedgrading"', '"unknown"'],
+} as const;
+
 function editAnswers(start: string, from: string | RegExp, to: string) {
   moodle.intercept = (request, response) => {
     if (!request.key.startsWith(start)) return false;
@@ -69,6 +74,14 @@ describe('failures of a connected Moodle', () => {
     });
   }
 
+  for (const [words, [from, to]] of Object.entries(GRADING_METHODS)) {
+    it(`refuses an upload with "${words}"`, async () => {
+      moodle.play('look');
+      editAnswers('core_course_get_course_module', from, to);
+      expect(await failureOf(trial.upload(1))).to.include(words);
+    });
+  }
+
   it('takes the token to no other address', async () => {
     editAnswers('mod_assign_get_submissions', /\/webservice\//g, '/other/');
     expect(await failureOf(trial.fetch(1))).to.include('the token goes nowhere else');
@@ -79,6 +92,8 @@ describe('failures of a connected Moodle', () => {
   it('leaves out a file over the limit, and names it', async () => {
     editAnswers('mod_assign_get_submissions', /"filesize":\d+/g, '"filesize":300000000');
     expect(await trial.fetch(1)).to.match(/more than 256 MB: .*Ada Lovelace/);
+    moodle.play('look');
+    expect(await failureOf(trial.upload(1))).to.include('2 items can still change a grade');
   });
 
   it('refuses the app\'s link of another site', async () => {

@@ -20,6 +20,7 @@ function pointsIn(trial: ConnectedCourse, lab: number) {
 
 describe('a term with a connected Moodle', () => {
   let trial: ConnectedCourse;
+  let printed: string;
   before(async () => {
     await moodle.start();
     trial = new ConnectedCourse(moodle.address);
@@ -38,7 +39,8 @@ describe('a term with a connected Moodle', () => {
 
   it('fetches times, an extension, an override and the work before a reopening', async () => {
     moodle.play('fetch');
-    expect(await trial.fetch(1)).to.match(/no 0 yet.*Sam Hidden/);
+    expect(await trial.fetch(1))
+      .to.match(/no 0 yet.*Sam Hidden.*suspended/).and.not.include('--moodle');
     expect(pointsIn(trial, 1)).to.deep.equal(
       {ada: 6, max: 6, kim1: 6, zoe: 6, kim2: 5, eva: 0, ola: 0, sam: undefined});
   });
@@ -69,7 +71,7 @@ describe('a term with a connected Moodle', () => {
       students: {'sam@uni.example': excused, 'eva@uni.example': {excused: [1]}},
       late: {penaltyPerDay: 0.5},
     });
-    const printed = await trial.upload(1);
+    printed = await trial.upload(1);
     expect(printed).to.include('(eva@uni.example): 0 -> no grade')
       .and.include('(kim2@uni.example): 5 -> 1')
       .and.match(/kim1.*somebody else has set this mark/).and.match(/zoe.*is overridden/)
@@ -82,7 +84,28 @@ describe('a term with a connected Moodle', () => {
     moodle.play('groups');
     await trial.fetch(2);
     expect(pointsIn(trial, 2)).to.include({ada: 6, kim1: 6, max: 1, zoe: 1, eva: 0});
-    expect(await trial.upload(2)).to.include('Moodle notifies 0').and.include('read back: 7 of 7');
+    // Only Zoë's grade is unreleased and sent, so the requests for all grades come in one order.
+    printed = await trial.upload(2);
+    expect(printed).to.include('4 students, and Moodle notifies 3').and.include('back: 4 of 4');
+    expect(moodle.listSaves().map(({form}) => form.get('workflowstate')))
+      .to.have.members(['released', 'released', 'released', 'inreview']);
+  });
+
+  it('leaves a tutor\'s unreleased comments, also in a group without work', () => {
+    expect(printed).to.match(/eva.*Moodle hides what staff/).and.match(/kim2.*Moodle hides what/);
+  });
+
+  it('keeps what a tutor has saved during an upload, and names a held grade', async () => {
+    // He commented on Zoë's grade before it was read back. He marks Max after the comparison.
+    moodle.play('meanwhile');
+    trial.edit({
+      students: {'sam@uni.example': {excused: [1, 2]}, 'ada@uni.example': {held: 'a talk'}},
+      late: {penaltyPerDay: 0.1},
+    });
+    expect(await trial.upload(2)).to.match(/zoe.*Moodle hides what staff/)
+      .and.match(/Not sent:\n.*max.*: 9 in Moodle, 5 here, but somebody has just saved/)
+      .and.match(/ada.*held back/).and.match(/exit 1$/);
+    expect(moodle.listSaves()).to.deep.equal([]);
   });
 
   it('writes the token into no file and no address', () => {
