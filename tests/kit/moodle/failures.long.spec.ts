@@ -96,6 +96,13 @@ describe('failures of a connected Moodle', () => {
     expect(await failureOf(trial.upload(1))).to.include('2 items can still change a grade');
   });
 
+  for (const name of ['../log.ts', '..\\log.ts']) {
+    it(`leaves out a file called ${name}, and names it`, async () => {
+      editAnswers('mod_assign_get_submissions', '"log.ts"', JSON.stringify(name));
+      expect(await trial.fetch(1)).to.include('unusable names').and.include(name);
+    });
+  }
+
   it('refuses the app\'s link of another site', async () => {
     const link = `moodlemobile://token=${btoa(`0123:::${TOKEN}`)}`;
     const asking = askForToken(readCourseAddress(moodle.address), () => Promise.resolve(link));
