@@ -6,7 +6,6 @@
  * Read next: points/witnesses.ts; course-matters.ts.
  */
 import {allLabs} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import type {CourseFolder} from '../course-folder/course';
 import {listReleases} from '../handout/releases';
@@ -125,7 +124,7 @@ function listOpenCauses(lab: number, grades: ClassGrades): readonly Cause[] {
   if (overdue.length === 0) return [];
   const hasWorksheet = listWorksheets(grades.acts, lab).length > 0;
   const timed = findTimedStudents(grades.acts, grades.people, lab);
-  const byReason = groupedBy(overdue, ({entry, person, deadlineMs}) => {
+  const byReason = Map.groupBy(overdue, ({entry, person, deadlineMs}) => {
     if (hasWorksheet) return describeRow(entry);
     return timed.has(person) ? 'A roster gives a submission time, but its download had no work by'
       : describeDownloads(lab, deadlineMs, grades);

@@ -8,7 +8,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {ARCHIVE_BYTES_MOST} from '../../submission/intake/file-tree';
-import {groupedBy} from '../../system/grouped-by';
 import {partsOfName, unpackedPath} from '../course-folder/class-zip';
 import {oneLine} from '../model/plain-text';
 import {naming} from '../people/name-list';
@@ -41,7 +40,7 @@ export async function fetchDownload(
 ): Promise<Fetched> {
   const dated = await mapRequests(await listParticipants(assignment), async participant =>
     ({...participant, dueSeconds: await readDueSeconds(assignment, participant)}));
-  const senders = [...groupedBy(dated, nameFolder).values()];
+  const senders = [...Map.groupBy(dated, nameFolder).values()];
   // A group's upload would otherwise count for only some of its members.
   const hidden = senders.filter(members => members.some(one => one.dueSeconds === undefined));
   const rows = await mapRequests(senders.filter(one => !hidden.includes(one)), async members => {
