@@ -38,7 +38,7 @@ import {labFound, listReported} from './lab-found';
 import {LabStates} from './lab-states';
 import {
   canUseStandIns, didBetterOnOwn, failingFiles, findingsInPart, isToRepeat, partsInOrder,
-  withNewer,
+  tasksForLaterLabs, withNewer,
 } from './stand-ins';
 import {nothingFound, submissionFound} from './submission-found';
 import {SubmissionRunner} from './submission-runner';
@@ -208,7 +208,10 @@ class Grading {
   }
 
   private async runBatch(ownStage: OwnStage, labs: readonly Lab[]): Promise<readonly Finding[]> {
-    const tasks = labs.flatMap(lab => chosenTasks(lab, this.options));
+    const tasks = labs.flatMap(lab => {
+      const chosen = chosenTasks(lab, this.options);
+      return this.states.graded.includes(lab) ? chosen : tasksForLaterLabs(chosen);
+    });
     const earlier = this.states.gradedFindings().flatMap(({own}) => own);
     const findings = await this.runner.runOnOwnFiles(ownStage, tasks, earlier);
     for (const lab of labs) {
