@@ -27,7 +27,7 @@ const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
     {options: ['subject', 'questions', 'seed', 'plain', 'port'], takesLab: true},
   ],
   hunt: [
-    {selectedBy: 'grade', options: ['fileNames', 'out', 'requireSandbox'], takesLab: true},
+    {selectedBy: 'grade', options: ['fileNames', 'out'], takesLab: true},
     {options: ['subject', 'plain', 'port'], takesLab: true},
   ],
 };

@@ -9,7 +9,6 @@ import {print} from '../../cli/leave';
 import {collect} from '../../cli/options';
 import {
   addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, FILE_TIMES,
-  requireTimesOption,
 } from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
@@ -66,7 +65,6 @@ function addHunts(program: Command): void {
     ?.option('--grade <folder>', 'count the mistakes that each submission\'s stories catch')
     .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
     .option('--out <folder>', 'with --grade: the folder for the points (default: hunt)')
-    .option('--require-sandbox', 'with --grade: has no effect, because no student\'s code runs')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
 }
@@ -115,7 +113,6 @@ function addGradeCommand(program: Command): void {
       'a CSV file that says whose each submission is, and when it arrived: file, id, name, ' +
       'email, section, submitted_at, excused')
     .option('--file-times', FILE_TIMES)
-    .addOption(requireTimesOption(program))
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)

@@ -3,7 +3,7 @@
  *
  * Read next: course-folder/course.ts; each command has a file beside this one.
  */
-import type {Command, Option} from 'commander';
+import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
 import {addNamed} from '../../cli/star-names';
@@ -86,7 +86,6 @@ function addGradingCommands(course: Command): void {
     .option('--moodle <file>',
       'fill in this Moodle grading worksheet, and take submission times from it')
     .option('--file-times', FILE_TIMES)
-    .addOption(requireTimesOption(course))
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only show who would get which points, and on which files')
@@ -133,21 +132,11 @@ function addMoodleCommands(course: Command): void {
 }
 
 function addRunOptions(command: Command): Command {
-  return addCodeOptions(command)
+  return addSandboxOptions(command)
     .option('--jobs <count>',
       'number of submissions to grade at once (default: depends on cores and memory)')
     .option('--anyway', 'grade even if the kit suspects a mistake, such as the wrong download')
     .option('--plain', 'no colours or progress bar, ASCII only');
-}
-
-/** Scripts may spell out the default. */
-export function requireTimesOption(command: Command): Option {
-  return command.createOption('--require-times').conflicts('fileTimes').hideHelp();
-}
-
-/** These commands ask no question, but scripts may pass --yes. */
-function addCodeOptions(command: Command): Command {
-  return addSandboxOptions(command).addOption(command.createOption('--yes').hideHelp());
 }
 
 function addReplayCommand(course: Command): void {
@@ -159,7 +148,7 @@ function addReplayCommand(course: Command): void {
 
 /** `course replay` and `grade replay` share these. */
 export function addReplayArguments(command: Command): Command {
-  return addCodeOptions(command)
+  return addSandboxOptions(command)
     .argument('<student>', `${STUDENT}; or a submission's checksum`)
     .argument('[token]', 'a replay token, a .story file, or a lab (default: their first problem)')
     .option('--stand-ins',
@@ -168,7 +157,7 @@ export function addReplayArguments(command: Command): Command {
 }
 
 function addExamCommand(course: Command): void {
-  addCodeOptions(addCourseCommand(course, 'exam'))
+  addSandboxOptions(addCourseCommand(course, 'exam'))
     .description('make an exam sheet for each student, about their own code')
     .argument('<download>', 'a zip or a folder with the submissions')
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')

@@ -57,7 +57,7 @@ export const SLOW_LINES = [
   'grade class --lab 1 --shard 1/2 --out half', 'grade merge half --out incomplete',
   'grade-one class/s1 --lab 1 --format json --out s1.json',
   'handout --labs 1 --no-proof --out copy', 'gradescope --lab 1 --out autograder.zip', 'samples',
-  'course grade 1 class --yes --course course', 'course adjust s1 1 +1 bonus --course course',
+  'course grade 1 class --course course', 'course adjust s1 1 +1 bonus --course course',
   'course extend s1 1 2026-01-12 --course course', 'course undo --course course',
   'course report --course course', 'course regrade --dry-run --course course',
   'course forget s1 --yes --course course', 'unpack hand-in.zip --subject blank',

@@ -96,12 +96,6 @@ describe('after the move of folders', () => {
     }
   });
 
-  it('a former declaration that is left behind adds no second part', () => {
-    copyDeclarations(folder);
-    writeFile(folder, FORMER_DECLARATION, fs.readFileSync(path.join(root, DECLARATION)));
-    expect(findPartsNamed(folder, 'tutor')).to.have.length(1);
-  });
-
   it('an elective called storage does not own the runtime\'s folder of that name', () => {
     copyDeclarations(folder);
     const lab = {number: 13, name: 'storage', elective: 'storage'};

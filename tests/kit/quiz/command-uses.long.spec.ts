@@ -18,7 +18,7 @@ const ALLOWED = {
     'answers out',
     'subject questions seed plain', 'subject questions seed port',
   ],
-  hunt: ['grade fileNames out requireSandbox', 'subject plain', 'subject port'],
+  hunt: ['grade fileNames out', 'subject plain', 'subject port'],
 };
 
 function commandNamed(name: string): Command {

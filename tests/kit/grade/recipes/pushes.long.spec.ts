@@ -173,15 +173,15 @@ describe('the pushes to GitHub', () => {
     github.push('raft-ada', {'skeleton/log.ts': 'broken'}, {at: october(17), isForced: true});
     github.push('raft-ben', solved('log.ts'), {at: october(18)});
     download('raft-ada', 'raft-ben');
-    run('course grade 1 pushes --course raft --require-times');
+    run('course grade 1 pushes --course raft');
     const labCount = bySize({usual: 1, full: 2});
     if (labCount === 2) {
       for (const name of ['raft-ada', 'raft-ben']) {
         github.push(name, solved('log.ts', 'framing.ts', 'network.ts'), {at: october(28)});
       }
       download('raft-ada', 'raft-ben');
-      run('course grade 2 pushes --course raft --require-times');
-      run('course grade 1-2 pushes --course raft --require-times');
+      run('course grade 2 pushes --course raft');
+      run('course grade 1-2 pushes --course raft');
     }
 
     const grades = ['ada', 'ben'].map(name =>

@@ -140,10 +140,8 @@ describe('commands that run students\' code for staff', () => {
   });
 
   it('refuse options that contradict each other', () => {
-    for (const flags of ['--allow-unconfined --require-sandbox', '--file-times --require-times']) {
-      const {code, err} = run(`grade class --lab 1 ${flags}`);
-      expect([code, err.trim().split('\n').length], err).to.deep.equal([2, 1]);
-    }
+    const {code, err} = run('grade class --lab 1 --allow-unconfined --require-sandbox');
+    expect([code, err.trim().split('\n').length], err).to.deep.equal([2, 1]);
   });
 
   for (const {line, result} of casesToTest({usual: SAMPLE.slice(-1), full: USES})) {
@@ -186,7 +184,7 @@ describe('commands that run students\' code for staff', () => {
     const marker = path.join(folder, 'ran');
     const code = `require('node:fs').writeFileSync(${JSON.stringify(marker)}, '');\n`;
     writeFiles(folder, [['hunts/ada/commit.ts', code], ['hunts/ada/tests/hunt-4-1.ts', code]]);
-    const {out, err} = run('hunt commit --grade hunts --require-sandbox');
+    const {out, err} = run('hunt commit --grade hunts');
     expect(out, err).to.include('hunt-4-1.ts holds no story');
     expect(fs.existsSync(marker)).to.equal(false);
   });

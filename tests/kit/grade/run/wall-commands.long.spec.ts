@@ -220,8 +220,8 @@ describe('commands under Deno', () => {
 
     fs.rmSync(path.join(folder, 'ran'));
     editJson('raft/course.json', {seeds: 2});
-    expect(inCourse('replay pat --yes').err).to.match(/nothing was replayed.*--allow-unconfined/);
-    const regraded = inCourse('regrade --yes');
+    expect(inCourse('replay pat').err).to.match(/nothing was replayed.*--allow-unconfined/);
+    const regraded = inCourse('regrade');
     expect(regraded.out).to.match(/Not graded by today's tests yet.*: pat$/m)
       .and.match(/^Not graded again, .*: pat\. .* --allow-unconfined/m);
     expect(hasProgramRun()).to.equal(false);
