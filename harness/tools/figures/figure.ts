@@ -1,7 +1,7 @@
 /**
  * The declaration of a figure in a lab's chapter or page. pages/ has a file for each page.
  *
- * tests/kit/chapters/figures.long.spec.ts checks the figures, and draws them with UPDATE_GOLDENS=1.
+ * tests/kit/chapters/figures.long.spec.ts checks the figures. `npm run refresh` draws them.
  * Read next: moment.ts; sketch.ts.
  */
 import type {Markup} from '../../report/markup';

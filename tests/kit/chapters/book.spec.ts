@@ -1,12 +1,9 @@
 /**
  * The book holds together: in the kit, in each students' copy, and on each site.
  *
- * UPDATE_GOLDENS=1 writes the contents, the list of questions and the last line of each page again.
+ * `npm run refresh book` rewrites the contents, the list of questions and each page's last line.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
 import {
   headingAnchor, withOnwardLines, writeContents,
 } from '../../../harness/instructor/handout/book/book-links';
@@ -17,10 +14,10 @@ import {isKitFile, listKitFiles, readKitFile} from '../../../harness/parts/kit-f
 import {listChapterLectures} from '../../../harness/site/chapters/chapter-list';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
 import {SYLLABUS} from '../../../harness/tutor/play/syllabus';
+import {expectFresh} from '../house/refresh/fresh-files';
 import {isOfOwnLab} from '../shipped-labs';
 import {withIndex} from './page-index';
 
-const RENEW = 'UPDATE_GOLDENS=1 npx mocha tests/kit/chapters/book.spec.ts writes it again';
 const SOURCES = BOOK_PAGES.map(({source}) => source);
 
 describe('the book in the kit', () => {
@@ -29,12 +26,7 @@ describe('the book in the kit', () => {
     const texts = new Map(files.map(file => [file, readKitFile(file)]));
     const fresh = new Map([...withOnwardLines(texts), [CONTENTS_PAGE, writeContents(texts)]]);
     fresh.set(QUESTIONS_PAGE, withIndex(fresh.get(QUESTIONS_PAGE)!));
-    const stale = files.filter(file => fresh.get(file) !== texts.get(file));
-    if (process.env['UPDATE_GOLDENS'] === '1') {
-      for (const file of stale) fs.writeFileSync(path.join(root, file), fresh.get(file)!);
-    } else {
-      expect(stale, `stale: ${RENEW}`).to.deep.equal([]);
-    }
+    for (const file of files) expectFresh('book', file, fresh.get(file)!);
   });
 
   it('lists every chapter, and only pages that exist', () => {

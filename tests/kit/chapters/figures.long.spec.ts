@@ -1,29 +1,23 @@
 /**
  * Every figure of the labs' pages equals its run, and so does every prediction's answer.
  *
- * UPDATE_GOLDENS=1 draws the figures again. Add --grep with a page's path to draw only its own.
+ * `npm run refresh figures` draws them again. Its --grep takes a page's path.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
 import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {findPredictions} from '../../../harness/site/chapters/predictions';
 import {allPageFigures} from '../../../harness/tools/figures/all-figures';
 import {drawSketch, drawStill} from '../../../harness/tools/figures/draw-still';
 import type {RunFigure} from '../../../harness/tools/figures/figure';
 import {recordFigure} from '../../../harness/tools/figures/record-figure';
+import {describeStale, isFresh, refreshFile} from '../house/refresh/fresh-files';
 
-const RENEW = 'UPDATE_GOLDENS=1 npx mocha tests/kit/chapters/figures.long.spec.ts draws it again';
-
+/** A figure is too large for a diff. */
 function expectFresh(page: string, name: string, text: string): void {
-  const file = path.join(root, path.dirname(page), 'figures', name);
-  if (process.env['UPDATE_GOLDENS'] === '1') {
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, text);
-  }
-  const isFresh = fs.existsSync(file) && fs.readFileSync(file, 'utf8') === text;
-  expect(isFresh, `${name} is stale: ${RENEW}`).to.equal(true);
+  const file = path.join(path.dirname(page), 'figures', name);
+  refreshFile('figures', file, text);
+  expect(isFresh(file, text), describeStale('figures', file)).to.equal(true);
 }
 
 async function checkRun(page: string, figure: RunFigure): Promise<void> {

@@ -1,7 +1,7 @@
 /**
  * Output of commands that students' pages show is what they print.
  *
- * UPDATE_GOLDENS=1 writes the samples into the pages anew.
+ * `npm run refresh samples` writes the samples into the pages.
  * Read next: page-samples.ts, the table of them.
  */
 import {expect} from 'chai';

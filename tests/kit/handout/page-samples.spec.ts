@@ -1,7 +1,7 @@
 /**
  * Lab 5's recording is a real run of a mutant, and its answer names the first wrong step.
  *
- * UPDATE_GOLDENS=1 writes the recording into the page again. Check the page's step numbers then.
+ * `npm run refresh samples` rewrites the page's recording. Check its step numbers then.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';

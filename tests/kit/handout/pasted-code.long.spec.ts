@@ -7,36 +7,18 @@ import path from 'node:path';
 import {feedbackOf} from '../../../harness/instructor/reports/feedback';
 import {pastedCodeLines} from '../../../harness/instructor/reports/pasted-code';
 import {gradeSubmission} from '../../../harness/instructor/grader/one-submission';
-import {filesOf} from '../../../harness/instructor/handout/choice';
 import {huntedLab} from '../../../harness/instructor/handout/hunt/hunted-builds';
-import {findPastedCode} from '../../../harness/instructor/handout/pasted/find-pasted';
-import {sealedBuild} from '../../../harness/instructor/handout/sealed/sealed-build';
 import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {pagesOf, textOf} from '../grade/reports/html/made-pages';
 import {foundLab, foundLine, madeRun, standingFrom} from '../grade/run/made-grades';
-import {shippedLabs} from '../shipped-labs';
+import {DISGUISES, isListed} from './pasted-disguises';
 
 const SHIPPED =
   require('../../../harness/instructor/handout/pasted/shipped-builds.json') as
     Record<string, string[]>;
-const ADVICE = 'run tests/kit/compatibility/make/shipped-builds.ts';
-
-const format = (code: string): string => transformSync(code).code;
-const rename = (code: string): string => code.replace(/(?<!\\)\b([a-z]|_\d+)\b/g, 'my_$1');
-const DISGUISES: Record<string, (code: string) => string> = {
-  'as it is': code => code,
-  'formatted': format,
-  'renamed': rename,
-  'renamed, with comments, other quotes and no semicolons': code =>
-    rename(format(code)).replaceAll('"', '\'').replaceAll(';\n', ' // It\'s mine.\r\n'),
-};
-
-function isListed(code: string): boolean {
-  return findPastedCode(new Map([['mine.ts', Buffer.from(code)]])).length > 0;
-}
 
 describe('code that was pasted from the kit', () => {
   for (const [title, disguise] of Object.entries(DISGUISES)) {
@@ -44,10 +26,8 @@ describe('code that was pasted from the kit', () => {
       const builds = [
         ...Object.values(SHIPPED).flat(),
         ...Object.values(huntedLab(findLab('5')).right),
-        ...filesOf(shippedLabs()).filter(({file}) => !file.includes('/'))
-          .map(({file}) => sealedBuild(file)),
       ];
-      expect(builds.map(disguise).filter(code => !isListed(code)), ADVICE).to.deep.equal([]);
+      expect(builds.map(disguise).filter(code => !isListed(code))).to.deep.equal([]);
     });
   }
 

@@ -3,11 +3,11 @@
  *
  * Read next: page-samples.long.spec.ts.
  */
-import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, folderOf} from '../../../harness/scenario/labs';
+import {expectFresh} from '../house/refresh/fresh-files';
 import {allMutants} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
 import type {Shown} from './page-samples';
@@ -36,11 +36,7 @@ export function expectShown(page: string, behind: RegExp, lines: readonly string
   const from = place.index + place[0].length;
   const to = text.indexOf('```', from);
   const sample = `${lines.join('\n')}\n`;
-  if (process.env['UPDATE_GOLDENS'] === '1') {
-    fs.writeFileSync(path.join(root, page), text.slice(0, from) + sample + text.slice(to));
-    return;
-  }
-  expect(text.slice(from, to), `${page}: UPDATE_GOLDENS=1 writes it anew`).to.equal(sample);
+  expectFresh('samples', page, text.slice(0, from) + sample + text.slice(to));
 }
 
 /** The lines to show, with `…` in place of those between them; an empty line stays one. */

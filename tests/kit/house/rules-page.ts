@@ -40,7 +40,7 @@ Each sample is a real failure, caused by a mistake that was planted in the kit's
 scripted history. If the runs for this page give no sample of a rule, its entry names the mistake
 instead. Not every rule has a source, a reason or a hint.
 
-\`UPDATE_GOLDENS=1 npx mocha tests/kit/mutants/mutants.long.spec.ts\` writes this page.
+\`npm run refresh rules\` writes this page.
 `;
 
 /** @param examples by id, a failure of each rule that some run breaks. */

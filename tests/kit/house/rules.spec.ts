@@ -10,6 +10,7 @@ import {RULE_TABLE} from '../../../harness/rules/table';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {findPlaces} from '../../../harness/diagnosis/code/places';
 import {findReference, modulesOf} from '../../../harness/scenario/subject';
+import {describeStale} from './refresh/fresh-files';
 import {rulesInCode} from './rules-in-code';
 import {RULES_PAGE} from './rules-page';
 import {warmUp} from '../../../harness/scenario/labs';
@@ -38,7 +39,7 @@ describe('rules', () => {
     const page = fs.readFileSync(RULES_PAGE, 'utf8');
     const outdated = ids.filter(id => listedProtection(id) !== undefined &&
       !page.includes(`**\`${id}\`** · protects ${listedProtection(id)}`));
-    expect(outdated).to.deep.equal([]);
+    expect(outdated, describeStale('rules', RULES_PAGE)).to.deep.equal([]);
   });
 
   it('name only functions that the reference has', () => {
@@ -64,6 +65,6 @@ describe('rules', () => {
   it('are all in docs/rules.md', () => {
     const page = fs.readFileSync(RULES_PAGE, 'utf8');
     const told = [...page.matchAll(/^\*\*`([\w-]+)`\*\*/gm)].map(([, id]) => id);
-    expect(told).to.have.members(ids);
+    expect(told, describeStale('rules', RULES_PAGE)).to.have.members(ids);
   });
 });

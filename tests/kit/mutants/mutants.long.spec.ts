@@ -2,11 +2,10 @@
  * Every mutant is caught, by the scenarios it names, and for the right reason.
  *
  * The usual run tries some of each mutant's scenarios (usual-catchers.ts), and FULL_SIZE=1 all.
- * UPDATE_GOLDENS=1 writes the golden texts and docs/rules.md anew. Read them before committing.
+ * `npm run refresh rules` rewrites the golden texts and docs/rules.md.
  * Read next: mutant.ts.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
@@ -21,6 +20,7 @@ import {ruleOf} from '../../../harness/world/broken-rule';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {failureOf} from '../checks/expect-failure';
 import {bySize, itAtFullSize} from '../full-size';
+import {expectFresh} from '../house/refresh/fresh-files';
 import {SAMPLE_EDITS} from '../house/rule-samples/edits';
 import {SAMPLE_STORIES} from '../house/rule-samples/stories';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
@@ -30,7 +30,6 @@ import {OwnTexts} from './own-texts';
 import {chooseUsualCatchers} from './usual-catchers';
 
 const goldens = path.join(__dirname, 'golden');
-const IS_UPDATING = process.env['UPDATE_GOLDENS'] === '1';
 
 function nameOf({lab, id}: Mutant): string {
   return `${lab} ${id}`;
@@ -62,7 +61,6 @@ describe('mutants', () => {
     describe(`of lab ${lab.number}`, () => {
       for (const mutant of mutants.filter(one => one.lab === lab.number)) {
         it(`${mutant.id}: ${mutant.mistake}`, async () => {
-          seen.mutants.add(mutant);
           expect(mutant.caughtBy, 'scenarios that catch it').to.not.deep.equal([]);
           const usual = usualCatchers.get(mutant)!;
           const subject = layOver(mutant);
@@ -80,6 +78,7 @@ describe('mutants', () => {
             if (usual.includes(name) && !seen.examples.has(rule)) seen.examples.set(rule, parts);
             if (isGolden) expectGolden(mutant, result);
           }
+          seen.mutants.add(mutant);
         });
       }
     });
@@ -146,14 +145,13 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
     });
 
     it('show what docs/rules.md says', function () {
-      // With --grep some are left out.
-      if (seen.mutants.size < mutants.length) this.skip();
+      // After --grep or a failure, the page would lack samples.
+      const sampleCount = Object.keys({...SAMPLE_EDITS, ...SAMPLE_STORIES}).length;
+      if (seen.mutants.size < mutants.length || seen.samples.size < sampleCount) this.skip();
       // A mutant of lab 13 explains a core rule in that lab's words, so a sample comes before it.
       const examples = [...seen.examples].filter(([rule, {why}]) =>
         !seen.samples.has(rule) || why?.source.startsWith('dissertation') !== true);
-      const page = rulesPage(new Map([...seen.samples, ...examples]));
-      if (IS_UPDATING) fs.writeFileSync(RULES_PAGE, page);
-      expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
+      expectFresh('rules', RULES_PAGE, rulesPage(new Map([...seen.samples, ...examples])));
     });
 
     itAtFullSize('break each of their rules in the usual run too', function (this: Mocha.Context) {
@@ -177,9 +175,5 @@ function expectExplained(mutant: Mutant, parts: FailureParts, texts: OwnTexts): 
 function expectGolden(mutant: Mutant, result: ScenarioResult): void {
   const file = path.join(goldens, `${mutant.id}.txt`);
   const text = `${renderFailure(result, {...PLAIN, plain: false}).join('\n')}\n`;
-  if (IS_UPDATING) {
-    fs.mkdirSync(goldens, {recursive: true});
-    fs.writeFileSync(file, text);
-  }
-  expect(text).to.equal(fs.readFileSync(file, 'utf8'));
+  expectFresh('rules', file, text);
 }

@@ -6,6 +6,7 @@ import {readKitFile} from '../../../harness/parts/kit-files';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {drawDemo} from '../../../harness/tools/readme-film';
 import {screenshotCommand} from '../../../harness/tools/screenshot';
+import {describeStale, refreshFile} from '../house/refresh/fresh-files';
 
 const textsIn = (svg: string) => [...new Set(svg.match(/(?<=>)[^<>]+(?=<\/text>)/g))];
 
@@ -14,7 +15,8 @@ describe('the picture in the README', () => {
     const svg = await drawDemo();
     expect(textsIn(svg).join()).to.match(/write is safe.*write is lost/)
       .and.include('was &quot;x=1');
-    expect(textsIn(readKitFile('docs/demo.svg')), 'run: npx flotilla screenshot')
+    refreshFile('demo', 'docs/demo.svg', svg);
+    expect(textsIn(readKitFile('docs/demo.svg')), describeStale('demo', 'docs/demo.svg'))
       .to.deep.equal(textsIn(svg));
   });
 });

@@ -1,10 +1,9 @@
 /**
  * Lectures happen as they are written, and play on any code.
  *
- * UPDATE_GOLDENS=1 writes the recordings in harness/tutor/play/recorded/.
+ * `npm run refresh lectures` writes the recordings in harness/tutor/play/recorded/.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {stateAt} from '../../../harness/picture/frame';
 import {cursorAtTime} from '../../../harness/picture/timeline';
@@ -15,10 +14,8 @@ import {runsOfGame} from '../../../harness/tutor/play/game-runs';
 import {openGame, readLecture} from '../../../harness/tutor/play/lecture-game';
 import {findSubject} from '../../../harness/scenario/subject';
 import {passedOverLines} from '../../../harness/stories/passed-over-acts';
+import {describeStale, refreshFile} from '../house/refresh/fresh-files';
 import {allMutants, layOver} from '../mutants/lay-over';
-
-const RENEW =
-  'UPDATE_GOLDENS=1 npx mocha tests/kit/play/lectures.long.spec.ts renews the recording';
 
 describe('a lecture', () => {
   const host = new InProcessHost();
@@ -33,18 +30,17 @@ describe('a lecture', () => {
       const runs = await runsOfGame(game);
       // The details of an event would show the reference's records on disk.
       for (const event of runs.flatMap(run => run.timeline.events)) event.details.length = 0;
-      if (process.env['UPDATE_GOLDENS'] === '1') {
-        fs.writeFileSync(recordingFile(name), `${JSON.stringify({lab, runs})}\n`);
-      }
+      refreshFile('lectures', recordingFile(name), `${JSON.stringify({lab, runs})}\n`);
       for (const end of new Set([game.ahead.at(-1)!, ...game.endings])) {
         const {trace, ended, broken} = await game.preview(end);
         expect(passedOverLines(acts, trace)).to.deep.equal([]);
         expect((ended ?? broken?.result)?.verdict).to.equal(undefined);
       }
       expect(Object.keys(remarks).length).to.be.at.least(acts.length / 3);
+      const stale = describeStale('lectures', recordingFile(name));
       const recorded = readRecording(name).runs;
-      expect(recorded.map(run => run.stops), RENEW).to.deep.equal(runs.map(run => run.stops));
-      expect(statesAtStops(recorded), RENEW).to.deep.equal(statesAtStops(runs));
+      expect(recorded.map(run => run.stops), stale).to.deep.equal(runs.map(run => run.stops));
+      expect(statesAtStops(recorded), stale).to.deep.equal(statesAtStops(runs));
     });
   }
 

@@ -2,9 +2,9 @@
  * Random worlds that fail are told in a few steps, for the same reason, and the marked step is the
  * one that the author of the mistake would name.
  *
- * Some of them are golden files, with the failure as it is told first. UPDATE_GOLDENS=1 writes them
- * anew; read them as somebody who has to find the mistake tonight. The usual run takes the first
- * of those in each lab. FULL_SIZE=1 takes all.
+ * Some of them are golden files, with the failure as it is told first. `npm run refresh goldens`
+ * rewrites them; read them as somebody who has to find the mistake tonight. The usual run takes the
+ * first of those in each lab. FULL_SIZE=1 takes all.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -22,6 +22,7 @@ import {replayCommandFor} from '../../../harness/scenario/token';
 import {whatBroke} from '../../../harness/scenario/what-broke';
 import {writeAct} from '../../../harness/stories/story';
 import {casesToTest} from '../full-size';
+import {IS_REFRESHING} from '../house/refresh/fresh-files';
 import {allMutants, compileAll, layOver} from '../mutants/lay-over';
 import {expectGolden} from './golden';
 
@@ -166,6 +167,7 @@ const CALMED: readonly Told[] = [
 ];
 
 function isUsual(told: Told): boolean {
+  if (IS_REFRESHING) return told.golden === true;
   return told === [...TOLD, ...CALMED].find(({lab, golden}) => lab === told.lab && golden === true);
 }
 

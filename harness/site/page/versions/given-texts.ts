@@ -1,13 +1,13 @@
 /**
  * Tells a student's work from the texts that this or an earlier release has given out.
  *
- * Read next: zip-plan.ts; tests/kit/site/work/zip-plan.long.spec.ts, which lists a missing digest.
+ * Read next: zip-plan.ts; tests/kit/site/work/given-texts.long.spec.ts, which adds digests.
  */
 import {sha256} from '@noble/hashes/sha2.js';
 import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
 
 const DIGITS = 8;
-/** These are the digests of the earlier releases' skeleton files that have changed since. */
+/** `npm run refresh skeleton` adds the digests of released skeleton files that have changed. */
 const FORMER_DIGESTS = `
   0332ca97 06b1b610 07bbad7a 0a96244c 0bcbc6e4 10ceb216 1a0df118 207e3636 277befe5 27c6e842 29d3d569
   2a47280e 2a737f2e 32914b7e 33499ec7 342dc798 38f0ff3d 3beb15d1 448248dd 4631253f 463c38fb 4b79793b

@@ -1,39 +1,18 @@
 /**
  * Which labs have not been begun: all from one on, or nothing is known.
  *
- * UPDATE_GOLDENS=1 writes the digests of what is given anew, when the skeleton has changed.
+ * Read next: given-files.spec.ts, which checks the stored digests.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {
-  codeDigest, isUntouchedFrom, textDigest,
-} from '../../../../harness/instructor/model/untouched';
+import {isUntouchedFrom} from '../../../../harness/instructor/model/untouched';
 import {allLabs} from '../../../../harness/scenario/labs';
-import {isOfOwnLab} from '../../shipped-labs';
 
 const skeleton = path.join(root, 'skeleton');
 
 describe('a lab that was not begun', () => {
-  it('is told by digests of the skeleton', () => {
-    const file = path.join(root, 'harness/instructor/model/given-files.json');
-    const known = JSON.parse(fs.readFileSync(file, 'utf8'));
-    const digests = Object.fromEntries(fs.readdirSync(skeleton, {recursive: true, encoding: 'utf8'})
-      .filter(file => !isOfOwnLab(`skeleton/${file.replaceAll(path.sep, '/')}`))
-      .filter(file => file.endsWith('.ts')).sort().map(file => {
-        const given = fs.readFileSync(path.join(skeleton, file), 'utf8');
-        const name = file.split(path.sep).join('/');
-        const code = codeDigest(given);
-        const codes = name in known ? [...known[name].formerCodes, known[name].code] : [];
-        const formerCodes = [...new Set(codes)].filter(former => former !== code);
-        return [name, {text: textDigest(given), code, formerCodes}];
-      }));
-    const text = `${JSON.stringify(digests, null, 2)}\n`;
-    if (process.env['UPDATE_GOLDENS'] === '1') fs.writeFileSync(file, text);
-    expect(fs.readFileSync(file, 'utf8')).to.equal(text);
-  });
-
   const given = new Map(allLabs().flatMap(({files}) => files.map(({file}) => file))
     .filter(file => fs.existsSync(path.join(skeleton, file)))
     .map(file => [file, fs.readFileSync(path.join(skeleton, file))] as const));

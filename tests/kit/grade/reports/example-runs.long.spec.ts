@@ -1,17 +1,20 @@
 /**
  * The stored runs of mutants still happen, put data at risk, and give nothing away.
  *
- * UPDATE_GOLDENS=1 records them again. Add --grep 'of lab 4 ' for one lab.
+ * `npm run refresh examples` records them again. Its --grep 'of lab 4 ' chooses one lab.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
-import {readExampleRuns} from '../../../../harness/instructor/reports/example-runs';
+import {
+  exampleRunsFile, readExampleRuns,
+} from '../../../../harness/instructor/reports/example-runs';
 import type {ExampleRun} from '../../../../harness/instructor/reports/example-runs';
 import {findLab} from '../../../../harness/scenario/labs';
 import {bySize} from '../../full-size';
+import {IS_REFRESHING, describeStale} from '../../house/refresh/fresh-files';
 import {allMutants} from '../../mutants/lay-over';
 import type {Mutant} from '../../mutants/mutant';
 import {shippedLabs} from '../../shipped-labs';
@@ -32,8 +35,9 @@ for (const {number} of shippedLabs()) {
   describe(`the example runs of lab ${number}`, () => {
     const lab = findLab(String(number));
     const host = new InProcessHost();
+    const stale = describeStale('examples', exampleRunsFile(number));
     before(async () => {
-      if (process.env['UPDATE_GOLDENS'] === '1') await recordExamples(lab, host);
+      if (IS_REFRESHING) await recordExamples(lab, host);
     });
     after(() => host.close());
 
@@ -42,7 +46,7 @@ for (const {number} of shippedLabs()) {
       expect(readExampleRuns(number)).to.not.deep.equal([]);
       for (const example of readExampleRuns(number)) {
         const text = JSON.stringify(example);
-        expect(titles).to.include(`${example.name} ${example.title}`);
+        expect(titles).to.include(`${example.name} ${example.title}`, stale);
         expect(PLACE_IN_CODE.exec(text)?.[0], example.mistake).to.equal(undefined);
         expect(solutionLines(findMutant(example).file).filter(line => text.includes(line)))
           .to.deep.equal([]);
@@ -53,8 +57,8 @@ for (const {number} of shippedLabs()) {
       for (const example of readExampleRuns(number).slice(0, bySize({usual: 1, full: Infinity}))) {
         const task = publicTasks(lab).find(({definition}) => definition.name === example.name)!;
         const run = await findRiskyRun(findMutant(example), task, host);
-        expect(run?.mistake, 'UPDATE_GOLDENS=1 records it again').to.equal(example.mistake);
-        expect(run?.finding.told.reason).to.equal(example.reason);
+        expect(run?.mistake, stale).to.equal(example.mistake);
+        expect(run?.finding.told.reason, stale).to.equal(example.reason);
       }
     });
   });

@@ -23,6 +23,7 @@ import {gradedPictures} from '../../../../harness/instructor/reports/graded-card
 import {isRandom} from '../../../../harness/scenario/definition';
 import type {Lab} from '../../../../harness/scenario/labs';
 import {resultOf} from '../../../../harness/scenario/results';
+import {refreshFile} from '../../house/refresh/fresh-files';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import type {Mutant} from '../../mutants/mutant';
 
@@ -57,8 +58,13 @@ export async function recordExamples(lab: Lab, host: Host): Promise<void> {
       if (!PLACE_IN_CODE.test(JSON.stringify(run.record()))) bestByMistake.set(run.mistake, run);
     }
   }
-  const examples = [...bestByMistake.values()].map(run => run.record());
-  fs.writeFileSync(exampleRunsFile(lab.number), zlib.brotliCompressSync(JSON.stringify(examples)));
+  const text = JSON.stringify([...bestByMistake.values()].map(run => run.record()));
+  const file = exampleRunsFile(lab.number);
+  // Another version of Brotli may pack the same text differently.
+  if (fs.existsSync(file) && zlib.brotliDecompressSync(fs.readFileSync(file)).toString() === text) {
+    return;
+  }
+  refreshFile('examples', file, zlib.brotliCompressSync(text));
 }
 
 function chooseTasks({caughtBy}: Mutant, lab: Lab): readonly Task[] {

@@ -2,11 +2,12 @@
  * Mutants that a machine makes of the reference are caught, or stand in the list with a reason.
  *
  * Only those run whose function or tests have changed since `npm run mutants -- --made`, and a few
- * others.
+ * others. `npm run refresh made` records their fates.
  * Read next: changed-since.ts.
  */
 import {expect} from 'chai';
 import {bySize} from '../../full-size';
+import {IS_REFRESHING} from '../../house/refresh/fresh-files';
 import {reviewSince} from './changed-since';
 import {readKnownScenarios, scenariosOf, writeKnownScenarios} from './known-scenarios';
 import {allGroups, entriesOf} from './listed';
@@ -25,7 +26,7 @@ describe('made mutants', () => {
     });
     trials.end();
     expect(problems, 'npm run mutants -- --made says what to do').to.deep.equal([]);
-    if (process.env['UPDATE_GOLDENS'] !== '1') return;
+    if (!IS_REFRESHING) return;
     writeRecord(record);
     writeKnownScenarios(knownScenarios);
   });

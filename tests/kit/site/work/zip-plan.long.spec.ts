@@ -1,14 +1,9 @@
 /** Which files of a zip the site takes, leaves alone or asks about. */
 import {expect} from 'chai';
 import {strToU8, unzipSync, zipSync} from 'fflate';
-import fs from 'node:fs';
-import path from 'node:path';
-import {isKitFile, readKitFile} from '../../../../harness/parts/kit-files';
+import {readKitFile} from '../../../../harness/parts/kit-files';
 import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
-import {digestGivenText, hasWork} from '../../../../harness/site/page/versions/given-texts';
 import {planZip} from '../../../../harness/site/page/versions/zip-plan';
-import {filesBelow} from '../../compatibility/archive';
-import {RELEASES, unpacked} from '../../compatibility/fixtures';
 import {FakeStorage, GIVEN} from './fake-storage';
 import {unzipBackup} from './unzipped-backup';
 
@@ -55,20 +50,6 @@ describe('a file of a zip', () => {
     expect(planZip({files, untouched: ['log.ts']}, {texts: {}, given: {}}).arriving)
       .to.deep.equal(['tools.ts']);
   });
-
-  for (const release of RELEASES) {
-    const solution = unpacked(release, 'solution');
-    it(`has no work if it is from the skeleton of ${release}`, () => {
-      const folder = path.join(solution.folder, 'skeleton');
-      const missing = [];
-      for (const name of filesBelow(folder)) {
-        if (!isKitFile(`skeleton/${name}`)) continue;
-        const text = fs.readFileSync(path.join(folder, name), 'utf8');
-        if (hasWork(text, readKitFile(`skeleton/${name}`))) missing.push(digestGivenText(text));
-      }
-      expect(missing.join(' '), 'add these digests to given-texts.ts').to.equal('');
-    });
-  }
 });
 
 describe('a file whose edits were all undone', () => {

@@ -1,0 +1,26 @@
+/** The grader recognises today's builds of the reference, however a student disguises them. */
+import {expect} from 'chai';
+import {filesOf} from '../../../harness/instructor/handout/choice';
+import {sealedBuild} from '../../../harness/instructor/handout/sealed/sealed-build';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {allLabs} from '../../../harness/scenario/labs';
+import {IS_REFRESHING, describeStale, refreshFile} from '../house/refresh/fresh-files';
+import {shippedLabs} from '../shipped-labs';
+import {DISGUISES, isListed} from './pasted-disguises';
+
+const RECORD = 'harness/instructor/handout/pasted/shipped-builds.json';
+
+describe('the builds of the reference', () => {
+  it('are found in every disguise', () => {
+    const unknown = filesOf(IS_REFRESHING ? allLabs() : shippedLabs()).map(({file}) => file)
+      .filter(file => !file.includes('/'))
+      .filter(file => Object.values(DISGUISES).some(hide => !isListed(hide(sealedBuild(file)))));
+    if (!IS_REFRESHING) expect(unknown, describeStale('builds', RECORD)).to.deep.equal([]);
+    // Older builds stay, because a student may have an older copy.
+    const buildsByFile = JSON.parse(readKitFile(RECORD)) as Record<string, string[]>;
+    for (const file of unknown) {
+      buildsByFile[file] = [...new Set([...buildsByFile[file] ?? [], sealedBuild(file)])];
+    }
+    refreshFile('builds', RECORD, `${JSON.stringify(buildsByFile, null, 2)}\n`);
+  });
+});
