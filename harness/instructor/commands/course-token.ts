@@ -52,11 +52,13 @@ async function withQuestions(use: (ask: Ask) => Promise<string>): Promise<string
   const terminal =
     readline.createInterface({input: process.stdin, output, terminal: isTTY, historySize: 0});
   terminal.on('SIGINT', () => void leave(EXIT.interrupted));
+  // A pasted password arrives together with the username, before its question is asked.
+  terminal.on('line', () => { isMuted = true; });
   const lines = terminal[Symbol.asyncIterator]();
   try {
     return await use(async (question, {isSecret} = {isSecret: false}) => {
       terminal.setPrompt(question);
-      output.write(question);
+      process.stderr.write(question);
       isMuted = isSecret;
       const {value = ''} = await lines.next() as IteratorResult<string, undefined>;
       if (isSecret || !isTTY) process.stderr.write('\n');

@@ -1,7 +1,8 @@
 /** Each failure of Moodle, and each assignment that cannot be served, gets one line. */
 import {expect} from 'chai';
-import {spawnSync} from 'node:child_process';
+import {execFile, spawnSync} from 'node:child_process';
 import type {ServerResponse} from 'node:http';
+import {promisify} from 'node:util';
 import {askForToken} from '../../../harness/instructor/commands/course-token';
 import {readCourseAddress} from '../../../harness/instructor/moodle/site';
 import {ConnectedCourse, failureOf} from './connected-course';
@@ -107,6 +108,20 @@ describe('failures of a connected Moodle', () => {
     const link = `moodlemobile://token=${btoa(`0123:::${TOKEN}`)}`;
     const asking = askForToken(readCourseAddress(moodle.address), () => Promise.resolve(link));
     expect(await failureOf(asking)).to.include('not the app\'s link');
+  });
+
+  it('shows no password at a terminal that is pasted together with the username', async () => {
+    moodle.intercept = (_request, response) => !!response.end(JSON.stringify({token: TOKEN}));
+    const script = `process.stdin.isTTY = true;
+      require('./harness/host/register.js');
+      const {main} = require('./harness/cli/main.ts');
+      void main(['course', 'token', '--course', process.argv[1]]);`;
+    const running = promisify(execFile)(process.execPath, ['-e', script, trial.folder]);
+    running.child.stdin!.end('teacher\rsecret-word\r');
+    const {stdout, stderr} = await running;
+    expect(stdout.trim()).to.equal(TOKEN);
+    expect(moodle.requests[0]!.form.get('password')).to.equal('secret-word');
+    expect(stderr).to.match(/teacher\s+Password: /).and.not.include('secret-word');
   });
 
   it('hands the token on to no process', () => {
