@@ -248,7 +248,8 @@ function findNotOverdue(
   const lacking = labs.filter(({lab}) => of.isCourse && !isHandedIn(standing, lab, of));
   const notOverdue = lacking.map(({lab}) => {
     const [own] = ownDueDates(dates, policy, [lab]);
-    const isOpen = deadlineMs(lab, dates, policy) >= of.nowMs;
+    const lastMs = deadlineMs(lab, dates, policy);
+    const isOpen = Number.isFinite(lastMs) && lastMs >= of.nowMs;
     return {lab, isOpen, ...isOpen && own?.because === 'extension' && {extendedTo: own.dueAt}};
   });
   return notOverdue.length === 0 ? {} : {notOverdue};

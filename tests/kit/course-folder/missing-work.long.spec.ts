@@ -218,6 +218,11 @@ describe('missing work', () => {
         .to.include('10 graded, 1 not due yet, 1 handed in nothing');
     });
 
+    it('counts nobody as not due yet in a lab without a due date', async () => {
+      trial.edit({labs: {1: {points: 10}}, late: {}});
+      expect(lastLine(await grade(upTo(10)))).to.include('10 graded, 2 handed in nothing');
+    });
+
     it('writes the 0 of a student whose only upload --only has skipped', async () => {
       await grade(upTo(11));
       for (const n of [0, 11]) trial.handIn(`second/u${n}`, 8, {version: `second of ${n}`});
