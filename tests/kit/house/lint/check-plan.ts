@@ -56,7 +56,7 @@ export function planChangedCheck(
   const notes = [
     describeLinting(files.length, fitsCommandLine),
     'Skipped knip, and the type checks with the reference, of JavaScript and of browser pages.',
-    'Run npm run check without --changed before you send your change.',
+    'CI runs those too, and so does npm run check without --changed.',
   ];
   return {checks, notes};
 }
