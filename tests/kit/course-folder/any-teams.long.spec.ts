@@ -51,6 +51,7 @@ function checkTerms(
 function enterWithPlainRosters(term: TeamTerm): Promise<readonly Standing[]> {
   return withStaff(new TeamStaff(term, 'roster'), async staff => {
     await staff.enterTerm();
+    await staff.trial.confirmMissing();
     return staff.readStandings();
   });
 }
@@ -60,6 +61,7 @@ function expectSameStandings(
 ): Promise<void> {
   return withStaff(new TeamStaff(term, route), async staff => {
     await staff.enterTerm();
+    await staff.trial.confirmMissing();
     for (const [who, standing] of staff.readStandings().entries()) {
       if (isListedAsLateMember(staff, who)) continue;
       expectSame(describeStanding(standing), describeStanding(expected[who]!), idOf(who));
@@ -277,6 +279,9 @@ describe('any term with changing teams', () => {
 
   it('lists a later member of a group although his partner is excused', () =>
     expectSameByAnyRoute(redrawTerm(termsForAnyRoute.drawn, 17)));
+
+  it('gives the same total to a student without any work, once her zeros are confirmed', () =>
+    expectSameByAnyRoute(redrawTerm(termsForAnyRoute.drawn, 46)));
 
   it('lifts the 0 of a whole team while its extension runs, and of nobody else', () => {
     const examples = [makeTermWithAbsentPair(), makeTermWithAbsentPairs()];
