@@ -20,6 +20,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['open', []],
   ['sheet', ['--section']],
   ['mark', []],
+  ['upload', ['--dry-run']],
   ['extend', []],
   ['adjust', []],
   ['withdraw', []],
