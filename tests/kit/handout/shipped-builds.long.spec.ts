@@ -15,9 +15,12 @@ describe('the builds of the reference', () => {
     const unknown = filesOf(IS_REFRESHING ? allLabs() : shippedLabs()).map(({file}) => file)
       .filter(file => !file.includes('/'))
       .filter(file => Object.values(DISGUISES).some(hide => !isListed(hide(sealedBuild(file)))));
+    const buildsByFile = JSON.parse(readKitFile(RECORD)) as Record<string, string[]>;
+    const missed = filesOf(shippedLabs()).map(({file}) => file)
+      .filter(file => unknown.includes(file) && buildsByFile[file]?.includes(sealedBuild(file)));
+    expect(missed, 'recorded, but not recognised').to.deep.equal([]);
     if (!IS_REFRESHING) expect(unknown, describeStale('builds', RECORD)).to.deep.equal([]);
     // Older builds stay, because a student may have an older copy.
-    const buildsByFile = JSON.parse(readKitFile(RECORD)) as Record<string, string[]>;
     for (const file of unknown) {
       buildsByFile[file] = [...new Set([...buildsByFile[file] ?? [], sealedBuild(file)])];
     }

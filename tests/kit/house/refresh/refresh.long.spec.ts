@@ -75,6 +75,14 @@ describe('npm run refresh', () => {
     expect(stderr).to.include('then run: npm run refresh book');
   });
 
+  it('fails if the grader misses a build that is already recorded', () => {
+    kit.replace('harness/instructor/handout/pasted/find-pasted.ts', 'MATCHES_MIN = ', '$&1e9 + ');
+    refresh('builds');
+    const {status, stdout} = refresh('builds');
+    expect(status).to.equal(1);
+    expect(stdout).to.include('recorded, but not recognised');
+  });
+
   for (const words of [['rule'], ['--grep', 'lab 4']]) {
     it(`refuses in one line: ${words.join(' ')}`, () => {
       const {status, stderr} = refresh(...words);
