@@ -59,6 +59,7 @@ for (const {number} of shippedLabs()) {
         const run = await findRiskyRun(findMutant(example), task, host);
         expect(run?.mistake, stale).to.equal(example.mistake);
         expect(run?.finding.told.reason, stale).to.equal(example.reason);
+        expect(run?.finding.told.card?.why, stale).to.deep.equal(example.card?.why);
       }
     });
   });
