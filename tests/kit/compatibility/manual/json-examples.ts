@@ -19,7 +19,7 @@ import type {Snippet} from './snippets';
 
 type Fields = Record<string, unknown>;
 
-const COURSE_PAGES = ['docs/course.md', 'docs/first-term.md'];
+const COURSE_PAGES = ['docs/course.md', 'docs/first-term.md', 'docs/moodle.md'];
 const FIELDS_BY_CALL = new Map([['start', ['command']], ['snapshot', ['index', 'data']]]);
 const TIMER: Input = {kind: 'timer', nowMs: 0};
 
