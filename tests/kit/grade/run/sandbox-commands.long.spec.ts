@@ -63,6 +63,7 @@ const WITHOUT_CODE = [
   'course', 'course adjust', 'course compact', 'course edit', 'course extend', 'course forget',
   'course history', 'course mark', 'course merge', 'course new', 'course release', 'course report',
   'course confirm', 'course open', 'course sheet', 'course status', 'course undo',
+  'course token', 'course upload',
   'course withdraw', 'grade compact', 'grade forget', 'grade history', 'grade merge', 'grade undo',
   'gradescope', 'hand-in-times', 'handout', 'languages', 'learn', 'samples', 'similarity',
 ];
