@@ -99,3 +99,8 @@ export function refineSuspects(
 function isSameFunction(first: CodePlace, second: CodePlace): boolean {
   return first.name === second.name && first.file === second.file;
 }
+
+/** A frame may be dimmed. */
+export function isFrameLine(line: string): boolean {
+  return line.replace('\u001b[2m', '').startsWith(' at ');
+}

@@ -5,7 +5,6 @@
  * Promises: each broken file is told once, however many tests it has stopped.
  * Read next: scenario/broken-file.ts, which finds the texts; report-ending.ts.
  */
-import {explainUnparsedFile} from '../scenario/broken-file';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {Subject} from '../scenario/subject';
 import type {BrokenFile, FailureParts} from '../world/lab-failure';
@@ -41,6 +40,9 @@ export function findLoadErrors(
   });
   for (const file of new Set(suspected.map(error => error.file))) {
     if (subject === undefined || isReported(file, errors)) continue;
+    // Graded pages use this file too, and never get here.
+    const {explainUnparsedFile} =
+      require('../scenario/broken-file') as typeof import('../scenario/broken-file');
     const texts = explainUnparsedFile(file, subject);
     if (texts !== undefined) errors.push({...texts, testCount: 0});
   }

@@ -12,7 +12,8 @@ import {notWrittenYet} from './not-written';
 import {quoteOwnCode} from './own-code';
 import {printLines} from './print-lines';
 import type {PrintOptions} from './print-lines';
-import {isFrameLine, renderFailure} from './render-failure';
+import {isFrameLine} from './failure-card';
+import {renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
 
 export function explainForMocha(

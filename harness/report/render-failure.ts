@@ -17,7 +17,7 @@ import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import type {CodeAdvice} from './code-advice';
 import type {CodeQuote} from './code-quote';
 import {layOutFacts} from './fact-layout';
-import {claimSentences} from './failure-card';
+import {claimSentences, isFrameLine} from './failure-card';
 import {fitSteps} from './fitted-steps';
 import {loadErrorLines} from './load-report';
 import type {Look, Paint} from './look';
@@ -150,11 +150,6 @@ function findFrameLine(lines: readonly string[], quote: CodeQuote, look: Look): 
   const namesPlace = (line: string): boolean => line.includes(place) &&
     !/^\d/.test(line.slice(line.indexOf(place) + place.length));
   return lines.findIndex(line => isFrameLine(line) && namesPlace(line));
-}
-
-/** A frame may be dimmed. */
-export function isFrameLine(line: string): boolean {
-  return line.replace('\u001b[2m', '').startsWith(' at ');
 }
 
 /** The claim and the facts alone, for a failure that has no trace: a plain test of the kit. */

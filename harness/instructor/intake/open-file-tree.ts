@@ -13,7 +13,6 @@ import {Zip} from '../../submission/intake/zip-file';
 import {BytesOnDisk} from '../../system/bytes-on-disk';
 import {isProgramSource} from '../../system/source-names';
 import {Folder} from './folder';
-import {Tarball} from './tar-file';
 
 export {isArchive};
 
@@ -47,8 +46,12 @@ export function openNested(name: string, packed: Buffer): FileTree {
 }
 
 function opened(name: string, packed: Packed): FileTree {
-  if (!/\.zip$/i.test(name)) return new Tarball(packed);
-  return new Zip(typeof packed === 'string' ? new BytesOnDisk(packed) : packed);
+  if (/\.zip$/i.test(name)) {
+    return new Zip(typeof packed === 'string' ? new BytesOnDisk(packed) : packed);
+  }
+  // Most commands open no tarball.
+  const {Tarball} = require('./tar-file') as typeof import('./tar-file');
+  return new Tarball(packed);
 }
 
 function lookAt(file: string): fs.Stats {

@@ -11,7 +11,8 @@ import {QUOTED_LINES, codeReader, findQuote, possiblePlaces} from '../../report/
 import type {CodeReader} from '../../report/code-quote';
 import {withLoadQuote} from '../../report/load-report';
 import {PLAIN} from '../../report/look';
-import {isFrameLine, renderFailure, withQuote} from '../../report/render-failure';
+import {isFrameLine} from '../../report/failure-card';
+import {renderFailure, withQuote} from '../../report/render-failure';
 import {paintQuote, quoteBrokenFile} from '../../report/report-quotes';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {withinFile} from '../../scenario/syntax-error';

@@ -5,9 +5,8 @@
  * failure points only to the place where the code stopped.
  * Read next: ../grader/engine/suspected-function.ts, which searches.
  */
-import {readPlaces, readSuspects, refineSuspects} from '../../report/failure-card';
+import {isFrameLine, readPlaces, readSuspects, refineSuspects} from '../../report/failure-card';
 import type {CodePlace} from '../../report/failure-card';
-import {isFrameLine} from '../../report/render-failure';
 import {GRADED_SUSPECTS_MAX} from '../../scenario/diagnosis';
 import type {FunctionToFix, LabGrade, ScenarioGrade} from '../model/grade';
 
