@@ -7,7 +7,6 @@ import type {OwnStories, Protocol} from '../../scenario/protocol';
 import {raftNotation} from './notation';
 import {serviceOf, settingsWith} from './options';
 import type {RaftOptions, RaftVerbs} from './options';
-import {setRaftStage} from './stage';
 import {raftStories} from './stories/own-stories';
 
 type Asked = RaftOptions & {readonly module?: string};
@@ -29,7 +28,11 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
       require('./stories/searched-raft') as typeof import('./stories/searched-raft');
     return searchedRaft(options, part);
   },
-  setStage: setRaftStage,
+  setStage: (...values) => {
+    // Commands that only write reports run no cluster.
+    const {setRaftStage} = require('./stage') as typeof import('./stage');
+    return setRaftStage(...values);
+  },
 };
 
 export type {RaftOptions, RaftVerbs} from './options';
