@@ -12,9 +12,9 @@ import {root} from '../host/register.js';
 import {computedOnce} from '../system/computed-once';
 import {decodeSavedText} from '../system/saved-text';
 import {isTestSource} from '../system/source-names';
+import {listActiveWork, SHORT_WORK} from './active-work';
 import {addRunCheck, failAfterRun, markAsLate, readRawStack} from './run-guard';
 import type {RunCheck, RunProblem} from './run-guard';
-import {SHORT_WORK} from './unit-test-rejections';
 
 const LABS_TESTS = path.join(root, 'tests', path.sep);
 const KIT_TESTS = path.join(LABS_TESTS, 'kit', path.sep);
@@ -130,7 +130,7 @@ class Declarations implements RunCheck {
 
   private waitForLateTest(msLeft: number, then: () => void): void {
     const mayCome = this.listEmptyFiles().some(file => !usesNodeTest(file)) &&
-      process.getActiveResourcesInfo().some(kind => SHORT_WORK.test(kind));
+      listActiveWork().some(kind => SHORT_WORK.test(kind));
     if (msLeft <= 0 || !mayCome) return then();
     // A timer counts as work until its callback has returned.
     const {Runner} = require('mocha') as {Runner: {immediately(work: () => void): void}};

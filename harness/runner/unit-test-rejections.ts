@@ -10,14 +10,13 @@ import {root} from '../host/register.js';
 import {rejections} from '../host/rejections';
 import {labNumbered} from '../scenario/labs';
 import type {TestWithResult} from '../scenario/mocha-bridge';
+import {listActiveWork, SHORT_WORK} from './active-work';
 import {isLabExample} from './lab-examples';
 import {UnawaitedPromises} from './unawaited-promises';
 
 const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
 const startImmediate = setImmediate;
 const startTimer = setTimeout;
-/** These kinds of Node's resources are timers, and requests for files and addresses. */
-export const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq|Get\w+ReqWrap)$/;
 const HANDLE = /^(TCP\w*|UDP|Process)Wrap$/;
 
 export class UnitTestRejections {
@@ -33,7 +32,7 @@ export class UnitTestRejections {
     this.promises = new UnawaitedPromises({
       later: work => void startImmediate(work),
       pause: (ms, work) => void startTimer(work, ms),
-      listWork: () => process.getActiveResourcesInfo()
+      listWork: () => listActiveWork()
         .filter(kind => SHORT_WORK.test(kind) || (HANDLE.test(kind) && !this.hasKitsHandles)),
     }, addQuote);
     rejections.isWatchedOutsideBoxes = true;

@@ -25,6 +25,12 @@ const LEFT_WORK: readonly (readonly [name: string, text: string, shown: RegExp])
     /late[^]*throws\.test\.ts:1/],
   ['reads', `${SAVE}const read = () => require('node:fs').promises.readFile(__filename);
     it('a', () => { read().then(read).then(() => save('read')); });`, /cannot save read/],
+  ['reads-and-writes', `${SAVE}const {readFile, writeFile} = require('node:fs').promises;
+    const copy = __filename + '.txt';
+    async function copyOften() {
+      for (let i = 0; i < 100; i++) await writeFile(copy, await readFile(__filename));
+    }
+    it('a', () => { copyOften().then(() => save('copy')); });`, /cannot save copy/],
   ['skips', `${SAVE}it('a', function () { save('skipped'); this.skip(); });`, /save skipped/],
 ];
 

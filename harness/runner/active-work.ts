@@ -1,0 +1,37 @@
+/**
+ * Lists the work that keeps this process of Node.js running.
+ *
+ * Node 26 runs `readFile` and `writeFile` as jobs that `getActiveResourcesInfo` leaves out.
+ * Promises: such a job is listed like any other file request, if it began after this file loaded.
+ * Read next: unit-test-rejections.ts and declared-tests.ts, which wait for this work.
+ */
+import {createHook} from 'node:async_hooks';
+
+/** These kinds of Node's resources are timers, and requests for files and addresses. */
+export const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq|Get\w+ReqWrap)$/;
+
+const fileJobs = new Set<number>();
+watchFileJobs();
+
+/** Returns the kind of each timer, request and handle. */
+export function listActiveWork(): readonly string[] {
+  return [...process.getActiveResourcesInfo(), ...Array.from(fileJobs, () => 'FSReqJob')];
+}
+
+function watchFileJobs(): void {
+  let canSkipPromises = false;
+  const hook = createHook({
+    get trackPromises(): boolean {
+      canSkipPromises = true;
+      return false;
+    },
+    init(id: number, type: string, _trigger: number, resource: object): void {
+      if (type === 'FSREQCALLBACK' && resource.constructor.name.endsWith('Job')) fileJobs.add(id);
+    },
+    after(id: number): void {
+      fileJobs.delete(id);
+    },
+  });
+  // A Node that does not read the option predates these jobs. It would slow down every promise.
+  if (canSkipPromises) hook.enable();
+}
