@@ -31,6 +31,7 @@ export interface SentTest extends Omit<PlainTest, 'error'> {
 }
 
 async function run(file: string): Promise<void> {
+  const variables = {...process.env};
   const mocha = await loadedMocha([file], {reporter: Silent});
   await new Promise<void>(resolve => {
     const runner = mocha.run(() => resolve());
@@ -41,8 +42,17 @@ async function run(file: string): Promise<void> {
   });
   // A run that stays goes on listening for rejections, and each passes them on to all others.
   mocha.dispose();
+  restoreVariables(variables);
   const isLarge = process.memoryUsage.rss() > MEMORY_BYTES_MAX;
   process.send?.({over: true, isSpent: isLarge || await followsPromises()});
+}
+
+/** Reading a course.json sets a variable, which would put later files' commands in that course. */
+function restoreVariables(former: NodeJS.ProcessEnv): void {
+  for (const name of Object.keys(process.env)) {
+    if (!(name in former)) delete process.env[name];
+  }
+  Object.assign(process.env, former);
 }
 
 /** Mocha's listener would pass an unhandled rejection on to itself for ever. */

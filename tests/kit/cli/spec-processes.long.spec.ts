@@ -6,6 +6,7 @@ import {idleCoresMeter} from '../../../harness/runner/idle-cores';
 import {SpecProcesses} from '../../../harness/tools/spec-runner/spec-processes';
 import {renderError} from '../../../harness/report/plain-test';
 import type {PlainTest} from '../../../harness/report/plain-test';
+import {useVariables} from '../variables';
 
 const fixtures = path.join(__dirname, 'fixtures');
 
@@ -92,6 +93,19 @@ describe('tests beside', () => {
     for await (const tests of beside.all()) states.push(...tests.map(({state}) => state));
     await working;
     expect(states).to.deep.equal(['passed', 'passed']);
+  });
+});
+
+describe('a process that is used again', () => {
+  useVariables({TO_CHANGE: 'given', TO_REMOVE: 'given'});
+
+  it('gives no file the environment variables of an earlier one', async () => {
+    const beside = onBusyMachine(['changes-variables', 'changes-variables']);
+    await beside.work();
+    const lines: string[] = [];
+    for await (const tests of beside.all()) lines.push(...tests.map(told));
+    expect(lines[0]).to.match(/: passed$/);
+    expect(lines).to.deep.equal([lines[0], lines[0]]);
   });
 });
 
