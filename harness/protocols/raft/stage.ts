@@ -9,7 +9,6 @@ import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage, TestJudge} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
 import type {World} from '../../world/world';
-import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
 import type {ClusterParts} from './cluster/cluster-parts';
@@ -83,7 +82,7 @@ export function setStageOn<OwnCluster extends TimedCluster>(
       if (isUnjudged) return;
       await cluster.expectNoOpenReads();
       await cluster.expectTrueReports();
-      expectLogMatching(watch.views, world.nowMs);
+      if (servers.length > 0) loadChecks().expectLogMatching(watch.views, world.nowMs);
       clients.history.expectLinearizable();
     },
     rows: () => watch.views.map(view => rowOf(view, cluster.playedByTest)),
@@ -105,6 +104,11 @@ function newHarmWatch(): HarmWatch {
   return new harm.HarmWatch();
 }
 
+/** Labs 1 and 2 have no servers, and start sooner without the checks. */
+function loadChecks(): typeof import('./checks') {
+  return require('./checks') as typeof import('./checks');
+}
+
 function watchServers(
   {world, lab, reached}: Ground, options: RaftOptions & RaftVariant<TimedCluster>,
   harm: HarmWatch | undefined,
@@ -114,8 +118,7 @@ function watchServers(
   let requests = 0;
   world.observe(new CallAnswers(() => world.nowMs));
   if (servers.length > 0) {
-    // Labs 1 and 2 have no servers, and start sooner without the checks.
-    const {raftChecks} = require('./checks') as typeof import('./checks');
+    const {raftChecks} = loadChecks();
     watch.add(...options.firstChecks ?? [], new GoalWatch(reached));
     watch.add({sent: (_server, _to, {type}) => { if (!type.endsWith('Results')) requests++; }});
     // A snapshot of changing members holds more than the notes.

@@ -39,11 +39,6 @@ export function listed(ids: readonly ServerId[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
 }
 
-/** Returns '5 servers', or '3 voters (S1 S2 S3)' in a lab where not all servers vote. */
-export function electorate(voters: readonly ServerId[] | undefined, size: number): string {
-  return voters === undefined ? `${size} servers` : `${voters.length} voters (${voters.join(' ')})`;
-}
-
 /** A command as short JSON. */
 export function show(command: Command): string {
   const text = JSON.stringify(command);

@@ -12,8 +12,8 @@ import type {RaftMessage, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
 import {LabFailure, userOf} from '../../../world/lab-failure';
 import type {CodeName, Fact, FailureParts} from '../../../world/lab-failure';
-import {electorate} from '../checks/failures';
 import type {RaftCheck} from './raft-watch';
+import {electorate} from './server-view';
 import type {Applied, ServerView} from './server-view';
 
 /** The latest entry that any server has applied, and who was the first. */

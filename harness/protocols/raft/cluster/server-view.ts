@@ -106,3 +106,8 @@ export function drawLogEnd(log: readonly LogEntry[]): string {
   if (log.length <= TERMS_SHOWN) return drawLog(log);
   return `… ${drawLog(log.slice(-TERMS_SHOWN / 2))} (${log.length} entries)`;
 }
+
+/** Returns '5 servers', or '3 voters (S1 S2 S3)' in a lab where not all servers vote. */
+export function electorate(voters: readonly ServerId[] | undefined, size: number): string {
+  return voters === undefined ? `${size} servers` : `${voters.length} voters (${voters.join(' ')})`;
+}
