@@ -181,8 +181,8 @@ describe('a submission is refused', () => {
         require(${JSON.stringify(
           path.join(root, 'harness/instructor/intake/submission.ts'))});
       const said = path => take({name: 'kim', path}).then(() => 'taken', ({message}) => message);
-      // The first zip loads the library.
-      said(${JSON.stringify(zip)})
+      // The first zip and the first tarball load their readers.
+      Promise.all(${JSON.stringify([zip, tar])}.map(said))
         .then(() => process.getuid() === 0 && process.setuid(65534))
         .then(() => Promise.all(${JSON.stringify([place, zip, tar])}.map(said)))
         .then(lines => process.stdout.write(lines.join('; ')));
