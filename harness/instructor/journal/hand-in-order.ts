@@ -19,10 +19,17 @@ export function inOrderOfTime(
   handIns: readonly HandedIn[], {isCourse = false}: {readonly isCourse?: boolean},
 ): readonly HandedIn[] {
   if (handIns[0]?.dated === undefined) return handIns;
-  const byPoints = (a: HandedIn, b: HandedIn): number =>
-    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files);
-  const tiesSettled = isCourse ? handIns.toSorted(byPoints) : handIns;
+  const tiesSettled = isCourse ? handIns.toSorted(worseFirst) : handIns;
   return tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
+}
+
+/** Two submissions may differ only outside the lab's files, so the checksum decides last. */
+function worseFirst(a: HandedIn, b: HandedIn): number {
+  const countErrors = ({typeErrors = []}: HandedIn): number => typeErrors.length;
+  return a.grade.points - b.grade.points ||
+    countErrors(b) - countErrors(a) ||
+    a.dated!.files.localeCompare(b.dated!.files) ||
+    (a.grade.checksum ?? '').localeCompare(b.grade.checksum ?? '');
 }
 
 export function handedInMs({submittedAt, dated}: HandInTime): number {
