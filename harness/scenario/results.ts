@@ -8,7 +8,7 @@
 import {LabFailure} from '../world/lab-failure';
 import type {Host} from '../host/box';
 import {labNumbered, partNamed} from './labs';
-import {hasCases, protocolOf} from './definition';
+import {hasCases} from './definition';
 import type {ScenarioDefinition} from './definition';
 import {explainSafely} from './diagnosis';
 import {isCostly, wasEnded} from './loops';
@@ -241,7 +241,6 @@ function missedGoals(
       source: '§5',
       text: 'No rule was broken, but the servers never got this far, so the test proves nothing.',
     },
-    ...protocolOf(definition.options).adviseOnGoals?.(missed, definition.options),
   });
   const {subject} = options;
   const {trace} = runs[0]!;
