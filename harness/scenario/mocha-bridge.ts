@@ -36,29 +36,22 @@ interface FailureDetails {
   readonly frames?: readonly string[];
 }
 
-/** A scenario did not pass; its result says why. */
+/** A scenario did not pass. */
 export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
   declare readonly actual?: string;
   declare readonly expected?: string;
-  /** It is private, because mocha's JSON would include the whole trace. */
-  readonly #result: ScenarioResult;
 
   constructor(result: ScenarioResult, {explanation, frames = []}: FailureDetails = {}) {
     const summary = summaryOf(result);
     super(summary.join('\n').replace(LIKE_CHAI, '$1, expected'));
     Object.assign(this, comparedTexts(result));
-    this.#result = result;
     const [first, ...rest] = explanation ?? summary;
     this.stack = [
       `${this.name}: ${first}`,
       ...rest.map(line => (INDENT + line).trimEnd()),
       ...frames.map(frame => `    at ${frame}`),
     ].join('\n');
-  }
-
-  get result(): ScenarioResult {
-    return this.#result;
   }
 }
 
