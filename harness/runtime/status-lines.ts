@@ -21,7 +21,6 @@ const HEADINGS = ['server', 'port', 'pid', 'role', 'term', 'log', 'commitIndex',
 const WIDTHS = [8, 7, 9, 11, 6, 17, 13, 8];
 
 export interface Screen {
-  readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
   write(text: string): unknown;
 }

@@ -135,7 +135,7 @@ class TwoRuns implements Runs {
     private readonly isUnguarded: boolean,
   ) {
     const {subject} = staged;
-    this.own = {subject, lines, functions};
+    this.own = {lines, functions};
     this.usesNode = [...files].some(([name, code]) =>
       name.endsWith('.js') && usesNode(code));
     this.first = this.newHost();

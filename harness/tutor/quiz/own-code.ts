@@ -13,10 +13,7 @@ import {withAddedFiles} from '../../system/source-names';
 import {withSwitches} from './own-lines';
 import type {OwnFunction, OwnLine, SwitchedFile} from './own-lines';
 
-export interface OwnCode extends Pick<SwitchedFile, 'lines' | 'functions'> {
-  /** The files as the student wrote them. */
-  readonly subject: Subject;
-}
+export type OwnCode = Pick<SwitchedFile, 'lines' | 'functions'>;
 
 /** Files of a student's with their switches. */
 export interface SwitchedFiles extends Omit<SwitchedFile, 'text'> {
@@ -37,7 +34,7 @@ export function ownCode(
     return fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : undefined;
   });
   return {
-    own: {subject, lines, functions},
+    own: {lines, functions},
     switched: {...subject, overlay: {...subject.overlay, ...keep(texts)}},
   };
 }

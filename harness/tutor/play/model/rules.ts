@@ -8,8 +8,6 @@
 export interface ModelRule {
   readonly name: string;
   readonly label: string;
-  /** The section of the paper that explains the rule. */
-  readonly section: string;
   /** This tells a visitor how to do damage while the rule is off. */
   readonly hint: string;
 }
@@ -18,38 +16,32 @@ export const MODEL_RULES: readonly ModelRule[] = [
   {
     name: 'vote-once',
     label: 'Vote once in a term',
-    section: '§5.2',
     hint: 'Pause, make two followers time out, and play on.',
   },
   {
     name: 'up-to-date',
     label: 'Vote only for an up-to-date log',
-    section: '§5.4.1',
     hint: 'Let a server miss a write. Then make it time out, and write to it.',
   },
   {
     name: 'remember-vote',
     label: 'Remember the vote after a crash',
-    section: '§5.2',
     hint: 'Let a server miss an election. Cut the winner off, restart two voters, and time ' +
       'that server out.',
   },
   {
     name: 'previous-entry',
     label: 'Check the entry before the new ones',
-    section: '§5.3',
     hint: 'Crash a follower, write, and change the leader. Then restart it, and write.',
   },
   {
     name: 'majority',
     label: 'Commit only what a majority stores',
-    section: '§5.3',
     hint: 'Cut the leader off, and write to it. Then write to the next leader.',
   },
   {
     name: 'current-term',
     label: 'Count copies only in the current term',
-    section: '§5.4.2',
     hint: 'Play on from the situation “Figure 8”. Then crash S1, restart S5, and ' +
       'time S5 out twice.',
   },
