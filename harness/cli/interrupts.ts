@@ -8,17 +8,15 @@
 const SAME_WITHIN_MS = 500;
 
 export class Interrupts {
+  private readonly asked = Promise.withResolvers<void>();
   /** Resolves at the first Ctrl-C, or whatever else asks for an end. */
-  readonly first: Promise<void>;
-  private resolveFirst!: () => void;
+  readonly first = this.asked.promise;
   private firstAtMs: number | undefined;
 
   /** @param again is called at each further one. */
   constructor(
     private readonly again: () => void, private readonly now = () => performance.now(),
-  ) {
-    this.first = new Promise(resolve => { this.resolveFirst = resolve; });
-  }
+  ) {}
 
   /** Listens to all that ends a program that runs in a terminal. Only Windows has Ctrl-Break. */
   listen(): this {
@@ -33,7 +31,7 @@ export class Interrupts {
   readonly take = (): void => {
     if (this.firstAtMs === undefined) {
       this.firstAtMs = this.now();
-      this.resolveFirst();
+      this.asked.resolve();
     } else if (this.now() - this.firstAtMs >= SAME_WITHIN_MS) {
       this.again();
     }

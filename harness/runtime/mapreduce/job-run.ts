@@ -74,8 +74,7 @@ export class JobRun {
   private isOver = false;
   /** Ticks at which all workers had started, and none had a task. */
   private idleTicks = 0;
-  private resolve!: (result: readonly string[]) => void;
-  private reject!: (error: Error) => void;
+  private readonly result = Promise.withResolvers<readonly string[]>();
 
   constructor(private readonly options: JobOptions) {
     const {job, pieces, reduces} = options;
@@ -88,10 +87,7 @@ export class JobRun {
 
   /** @returns the lines of the result. @throws JobFailed */
   async run(): Promise<readonly string[]> {
-    const result = new Promise<readonly string[]>((resolve, reject) => {
-      this.resolve = resolve;
-      this.reject = reject;
-    });
+    const {promise: result, resolve} = this.result;
     // It may fail before anybody waits for it.
     result.catch(() => undefined);
     const {subject, tell} = this.options;
@@ -104,7 +100,7 @@ export class JobRun {
     const watch = setInterval(() => this.expectTasks(), TICK_MS);
     try {
       await this.coordinator.boot();
-      void this.coordinator.call('run').then(lines => this.resolve(lines as readonly string[]));
+      void this.coordinator.call('run').then(lines => resolve(lines as readonly string[]));
       for (const worker of this.workers) this.launch(worker);
       return await result;
     } finally {
@@ -144,7 +140,7 @@ export class JobRun {
   }
 
   private fail(line: string): void {
-    this.reject(new JobFailed(line));
+    this.result.reject(new JobFailed(line));
   }
 
   private launch(worker: Worker): void {

@@ -54,8 +54,7 @@ export class GroupsCheck {
   private readonly moves: Moves;
   private readonly led = new Map<string, string>();
   /** A server that ends by itself ends the check. */
-  private readonly serverEnded: Promise<CheckResult>;
-  private end!: (result: CheckResult) => void;
+  private readonly serverEnded = Promise.withResolvers<CheckResult>();
 
   constructor(private readonly options: GroupsCheckOptions) {
     const {subject: {folder}, seed, servers, groups, data, port, serverPort, raft} = options;
@@ -63,7 +62,6 @@ export class GroupsCheck {
       servers, groups, data, port, serverPort, subject: folder, holdUnsynced: true,
       isShortLived: true, restartAfterMs: RESTART_AFTER_MS, ...raft === undefined ? {} : {raft},
     }, event => this.hear(event));
-    this.serverEnded = new Promise(resolve => { this.end = resolve; });
     const shards = SHARDS_IN_USE;
     const load = this.load = new ShardsLoad({cluster, subject: folder, shards, seed});
     this.moves = new Moves({
@@ -76,7 +74,7 @@ export class GroupsCheck {
   async run(): Promise<CheckResult> {
     await this.cluster.start();
     try {
-      return await Promise.race([this.useAndJudge(), this.serverEnded]);
+      return await Promise.race([this.useAndJudge(), this.serverEnded.promise]);
     } finally {
       this.load.abandon();
       await this.cluster.stop();
@@ -189,7 +187,7 @@ export class GroupsCheck {
     if (event.kind === 'ended') {
       const line = `${event.server} has ended: ${event.line}`;
       this.moves.happened({what: line});
-      this.end({kind: 'ended', line});
+      this.serverEnded.resolve({kind: 'ended', line});
     }
     for (const [place, part] of this.cluster.parts.entries()) {
       const leader = leaderOf(part.view());

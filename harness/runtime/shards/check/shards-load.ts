@@ -69,15 +69,13 @@ export class ShardsLoad {
   private count = 0;
   private failure: Error | undefined;
   /** Rejects if the code of a client has stopped, which then never answers. */
-  private readonly stopped: Promise<never>;
-  private stop!: (failure: Error) => void;
+  private readonly stopped = Promise.withResolvers<never>();
 
   constructor(private readonly options: LoadOptions) {
     this.links = new GroupLinks(options.cluster.groups);
     this.chance = new Chance(options.seed, 'clients');
-    this.stopped = new Promise((_, reject) => { this.stop = reject; });
     // It may stop when nobody waits for an answer.
-    this.stopped.catch(() => undefined);
+    this.stopped.promise.catch(() => undefined);
   }
 
   async begin(): Promise<void> {
@@ -158,7 +156,7 @@ export class ShardsLoad {
         this.moving === undefined ? LOSS.always : LOSS.whileMoving),
       failed: line => {
         this.failure ??= new ClientStopped(line);
-        this.stop(this.failure);
+        this.stopped.reject(this.failure);
       },
     });
     this.boxes.push(box);
@@ -176,7 +174,8 @@ export class ShardsLoad {
     this.underWay.set(name, {sinceMs: this.answers.nowMs(), input});
     const given = {shard: shardOfKey(input.key), operation: input};
     const answer = await this.answers.record(name, input, async () => {
-      const output = await Promise.race([box.call('perform', given), this.stopped]) as KvOutput;
+      const answer = box.call('perform', given);
+      const output = await Promise.race([answer, this.stopped.promise]) as KvOutput;
       return {kind: 'done', output, ...this.servedBy(name)};
     });
     this.underWay.delete(name);
