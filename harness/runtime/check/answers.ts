@@ -12,6 +12,7 @@ import type {Operation} from '../../linearizability/history';
 import {kvModel} from '../../linearizability/kv-model';
 import type {KvInput, KvOutput} from '../../linearizability/kv-model';
 import type {ServerId} from '../../raft/messages';
+import {awakeMs} from './awake-time';
 
 export type Answer =
   | {readonly kind: 'done'; readonly output: KvOutput; readonly server?: ServerId}
@@ -27,7 +28,7 @@ export class Answers {
   private readonly recorder = new HistoryRecorder<KvInput, KvOutput>(kvModel);
   private readonly servers = new Map<number, ServerId>();
   private readonly unjudged = new Set<string>();
-  private readonly beganAtMs = performance.now();
+  private readonly beganAtMs = awakeMs();
   /** Keys of which nobody can say whether they are right. */
   readonly undecided = new Set<string>();
   /** How many operations were answered as done, and how many of those were writes. */
@@ -36,7 +37,7 @@ export class Answers {
 
   /** Since the check began. */
   nowMs(): number {
-    return Math.round(performance.now() - this.beganAtMs);
+    return Math.round(awakeMs() - this.beganAtMs);
   }
 
   /** Asks, and writes down what came of it. */

@@ -5,12 +5,12 @@
  * second may hold none, and a server that is killed then has nothing to lose.
  * Read next: load.ts; cluster-check.ts, which looks at the answers after each fault.
  */
-import {setTimeout as wait} from 'node:timers/promises';
 import type {ServerId} from '../../raft/messages';
 import {Chance} from '../../world/chance';
 import type {Cluster} from '../cluster';
 import {isWith, keepVoters, leaderOf} from '../who-leads';
 import type {FaultName} from './advice';
+import {within} from './awake-time';
 import type {Load} from './load';
 import type {SessionClient} from './session-client';
 
@@ -26,7 +26,6 @@ const ALONE_MS = 1_000;
 const ELECTION_WITHIN_MS = 8_000;
 /** A server that starts on a busy machine may take ten seconds. */
 const WHOLE_WITHIN_MS = 45_000;
-const LOOK_EVERY_MS = 20;
 
 /** One thing that happened to the servers. */
 export interface Happening {
@@ -166,10 +165,4 @@ export class Faults {
   private tell(what: string): void {
     this.parts.tell(what);
   }
-}
-
-export async function within(ms: number, holds: () => boolean): Promise<boolean> {
-  const until = performance.now() + ms;
-  while (!holds() && performance.now() < until) await wait(LOOK_EVERY_MS);
-  return holds();
 }

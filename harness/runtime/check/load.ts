@@ -10,6 +10,7 @@ import type {KvInput} from '../../linearizability/kv-model';
 import type {ServerId} from '../../raft/messages';
 import {Chance} from '../../world/chance';
 import type {Answer} from './answers';
+import {awakeMs, within} from './awake-time';
 import type {Questions} from './questions';
 import {RedisClient} from './redis-client';
 import type {RedisClientParts} from './redis-client';
@@ -24,7 +25,6 @@ const READ_EVERY_MS = 30;
 const PAUSE_MS_MOST = 10;
 /** Some writes come many at a time, down one connection. */
 const TOGETHER = {probability: 0.05, most: 10};
-const LOOK_EVERY_MS = 10;
 
 export interface LoadParts extends RedisClientParts {
   readonly questions: Questions;
@@ -68,8 +68,7 @@ export class Load {
   async moreWrites(count: number, withinMs: number): Promise<void> {
     const {answers} = this.parts;
     const enough = answers.writes + count;
-    const until = performance.now() + withinMs;
-    while (answers.writes < enough && performance.now() < until) await wait(LOOK_EVERY_MS);
+    await within(withinMs, () => answers.writes >= enough);
   }
 
   /** Writes a new key, and waits until the write is acknowledged. */
@@ -87,9 +86,9 @@ export class Load {
 
   /** Asks whoever leads all of this at once, and again what was not answered. */
   async askAll(inputs: readonly KvInput[], withinMs: number): Promise<boolean> {
-    const until = performance.now() + withinMs;
+    const until = awakeMs() + withinMs;
     let left = inputs;
-    while (left.length > 0 && performance.now() < until) {
+    while (left.length > 0 && awakeMs() < until) {
       const leader = this.parts.leader();
       if (leader !== undefined) {
         const client = new RedisClient('auditor', this.parts, leader);

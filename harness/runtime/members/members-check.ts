@@ -6,6 +6,7 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import type {Members} from '../../raft/members';
 import type {FaultName} from '../check/advice';
+import {awakeMs} from '../check/awake-time';
 import {ClusterCheck} from '../check/cluster-check';
 import type {CheckOptions} from '../check/cluster-check';
 import {requestPatiently} from '../typed-orders';
@@ -57,9 +58,9 @@ export class MembersCheck extends ClusterCheck {
       await wait(Math.random() * KILL_WITHIN_MS);
       faults.kill([leader]);
     }
-    const untilMs = performance.now() + this.orderWithinMs;
+    const untilMs = awakeMs() + this.orderWithinMs;
     for (let answer = 'none'; !await isDone(); answer = await ask(order)) {
-      if (performance.now() > untilMs) {
+      if (awakeMs() > untilMs) {
         this.result ??= {kind: 'ended', line: `The voters were not replaced: "${order}" did not ` +
           `work within ${this.orderWithinMs / 1_000} s.\n${order}: ${answer}\n` +
           `members: ${await ask('members')}\nexpected: ${wanted ?? 'a new leader'}`};

@@ -9,6 +9,7 @@ import crypto from 'node:crypto';
 import {setTimeout as wait} from 'node:timers/promises';
 import {REGISTER} from '../../guests/shards/messages';
 import type {Answer, Question} from '../../guests/shards/messages';
+import {awakeMs} from '../check/awake-time';
 import type {ServerAddress} from '../redis/command';
 import {RedisConnection} from '../redis/redis-connection';
 import type {RedisAnswer} from '../redis/redis-connection';
@@ -33,7 +34,7 @@ export class GroupLinks {
   private readonly connections = new Map<ServerAddress, RedisConnection>();
   private isOver = false;
   /** The last sign that the groups are at work. */
-  answeredAtMs = performance.now();
+  answeredAtMs = awakeMs();
 
   constructor(private readonly groups: readonly GroupServers[]) {}
 
@@ -82,7 +83,7 @@ export class GroupLinks {
       const reply = await this.say(server, text);
       if (typeof reply === 'string') {
         this.leaders.set(group.id, server);
-        this.answeredAtMs = performance.now();
+        this.answeredAtMs = awakeMs();
         return JSON.parse(fromBytes(reply)) as GroupAnswer;
       }
       const error = Object(reply) as {readonly error?: string};

@@ -8,6 +8,7 @@
 import {REGISTER} from '../../guests/shards/messages';
 import type {Answer, Configurations, Question} from '../../guests/shards/messages';
 import type {Json} from '../../raft/messages';
+import {awakeMs} from '../check/awake-time';
 import {AskingBox} from './asking-box';
 import {GroupLinks} from './group-links';
 import type {GroupId} from './groups';
@@ -73,9 +74,9 @@ export class MoverRun {
     const failed = new Promise<never>((_, reject) => { this.fail = reject; });
     // It may fail when nobody waits any more.
     failed.catch(() => undefined);
-    const beganAtMs = performance.now();
+    const beganAtMs = awakeMs();
     const watch = setInterval(() => {
-      const nowMs = performance.now();
+      const nowMs = awakeMs();
       const slow = nowMs - this.links.answeredAtMs >= SILENT_MS_MOST
         ? `no group has answered for ${SILENT_MS_MOST / 1_000} s`
         : nowMs - beganAtMs >= msMost ? `the mover was not done within ${msMost / 1_000} s`

@@ -2,9 +2,8 @@
  * Waits that end: on a busy machine, or with code that never answers, one line says what did not
  * come.
  */
-import {setTimeout as wait} from 'node:timers/promises';
-
-const LOOK_EVERY_MS = 10;
+import {startLimit} from '../../../host/awake-clock';
+import {within} from '../../check/awake-time';
 
 /** Something did not happen in time. It may be the machine's fault. */
 export class TooSlow extends Error {
@@ -17,22 +16,16 @@ export class TooSlow extends Error {
 
 /** @throws TooSlow */
 export async function expectWithin(ms: number, what: string, holds: () => boolean): Promise<void> {
-  const until = performance.now() + ms;
-  while (!holds()) {
-    if (performance.now() > until) throw new TooSlow(ms, what);
-    await wait(LOOK_EVERY_MS);
-  }
+  if (!await within(ms, holds)) throw new TooSlow(ms, what);
 }
 
 /** @throws TooSlow */
 export async function soon<T>(awaited: Promise<T>, what: string, ms: number): Promise<T> {
-  let tooLate: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    tooLate = setTimeout(() => reject(new TooSlow(ms, what)), ms);
-  });
+  const late = Promise.withResolvers<never>();
+  const cancel = startLimit(ms, () => late.reject(new TooSlow(ms, what)));
   try {
-    return await Promise.race([awaited, late]);
+    return await Promise.race([awaited, late.promise]);
   } finally {
-    clearTimeout(tooLate);
+    cancel();
   }
 }
