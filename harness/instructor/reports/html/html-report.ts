@@ -30,6 +30,7 @@ import {feedbackPage, sharedPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
 
 type ReportFile = readonly [string, string | LazyFile];
+type StudentFile = readonly [Grade, ReportFile];
 
 export const htmlReport = makerInTurn('html', function* write(grades, context) {
   if (grades.length === 0) return;
@@ -38,8 +39,14 @@ export const htmlReport = makerInTurn('html', function* write(grades, context) {
   const ofAllLabs = scopeOf(view, view.labs.map(({lab}) => lab));
   for (const [name, make] of classFiles(view, ofAllLabs)) yield [name, make()];
   for (const mistake of ofAllLabs.mistakes) yield* mistakeFiles(mistake, {view, context, setting});
-  yield* staffFiles(view, context, setting);
-  yield* feedbackFiles(grades, context, setting);
+  const feedbackByGrade = new Map(feedbackFiles(grades, context, setting));
+  // A student's two pages follow each other, so that her code is parsed once.
+  for (const [grade, file] of staffFiles(view, context, setting)) {
+    yield file;
+    if (feedbackByGrade.has(grade)) yield feedbackByGrade.get(grade)!;
+    feedbackByGrade.delete(grade);
+  }
+  yield* feedbackByGrade.values();
 });
 
 export interface DrawnPage {
@@ -59,8 +66,8 @@ export function pagesOnDemand(
   const view = viewOf(grades, context);
   const setting = pageSetting(context);
   const ofStaff = {...context, whole: (grade: Grade) => gradeForStaff(wholeOf(grade, context))};
-  const studentPages =
-    new Map([...staffFiles(view, context, setting), ...feedbackFiles(grades, ofStaff, setting)]);
+  const files = [...staffFiles(view, context, setting), ...feedbackFiles(grades, ofStaff, setting)];
+  const studentPages = new Map(files.map(([, file]) => file));
   const ofAllLabs = computedOnce(() => scopeOf(view, view.labs.map(({lab}) => lab)));
   return name => {
     const ofStudent = studentPages.get(name);
@@ -179,7 +186,7 @@ function describeLink(entry: Entry | undefined): unknown {
 /** Neighbours follow tutor groups and names, so a change of points changes nobody else's page. */
 function* staffFiles(
   {entries, rows, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
-): Generator<ReportFile> {
+): Generator<StudentFile> {
   const entriesBySection = Map.groupBy(entries, ({sections}) => sections[0] ?? '');
   const ordered = [...entriesBySection.values()].flat()
     .sort((a, b) => Number(isAnonymous(a.grade)) - Number(isAnonymous(b.grade)));
@@ -192,22 +199,22 @@ function* staffFiles(
     const ofStaff = JSON.stringify([...[previous, entry, next].map(describeLink), asked, flags,
       grade.notGraded, grade.missed, grade.overdue]);
     const whole = (): Grade => rows.show(wholeOf(source, context));
-    yield [`report/submissions/${file}.html`, {
+    yield [source, [`report/submissions/${file}.html`, {
       inputs: [source, courseName, ofStaff],
       make: () => staffPage({...entry, grade: whole()}, {...setting, previous, next, asked}),
-    }];
+    }]];
   }
 }
 
 function* feedbackFiles(
   grades: readonly Grade[], context: ReportContext, setting: PageSetting,
-): Generator<ReportFile> {
+): Generator<StudentFile> {
   const files = fileNamesOf(grades.map(({submission}) => submission));
   for (const [position, grade] of grades.entries()) {
     if (grade.held !== undefined) continue;
-    yield [feedbackFile(files[position]!), {
+    yield [grade, [feedbackFile(files[position]!), {
       inputs: [grade, context.course?.name ?? ''],
       make: () => feedbackPage(wholeOf(grade, context), setting),
-    }];
+    }]];
   }
 }

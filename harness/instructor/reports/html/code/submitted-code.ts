@@ -12,7 +12,7 @@ import {belongsToLab} from '../../../model/lab-files';
 import type {StaffGrade} from '../../anonymous-grade';
 import {CodeFile} from './code-file';
 
-const FILES_REMEMBERED = 64;
+const FILES_REMEMBERED = 32;
 
 export type FileReader = (checksum: string) => GradedTexts | undefined;
 
@@ -51,8 +51,11 @@ export class SubmittedCode {
     const bytes = texts.get(name)!;
     const content = `${name}\0${bytes.toString('latin1')}`;
     const file = this.filesByContent.get(content) ?? new CodeFile(name, bytes);
-    if (this.filesByContent.size >= FILES_REMEMBERED) this.filesByContent.clear();
+    // The map keeps its files in the order of their last use.
+    this.filesByContent.delete(content);
     this.filesByContent.set(content, file);
+    const [oldest] = this.filesByContent.keys();
+    if (this.filesByContent.size > FILES_REMEMBERED) this.filesByContent.delete(oldest!);
     return file;
   }
 }

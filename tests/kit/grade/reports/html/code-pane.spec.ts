@@ -1,6 +1,8 @@
 /** A student's code beside their cards: folded, coloured, marked, commented on, and only text. */
+import {typescriptLanguage} from '@codemirror/lang-javascript';
 import {expect} from 'chai';
 import fc from 'fast-check';
+import sinon from 'sinon';
 import type {Grade} from '../../../../../harness/instructor/model/grade';
 import {summaryOf} from '../../../../../harness/instructor/reports/formats/summary';
 import {CodeFile} from '../../../../../harness/instructor/reports/html/code/code-file';
@@ -73,6 +75,19 @@ function shownLines(markup: string, look = '[^>]*'): readonly string[] {
 }
 
 describe('the code of a submission', () => {
+  afterEach(() => sinon.restore());
+
+  it('is parsed once for both pages of each student, also in a large class', () => {
+    const names = Array.from({length: 70}, (_, number) => `s${number}`);
+    const grades = names.map(submission => {
+      const grade = gradeFor({submission, labs: 1, mistakes: []});
+      return {...grade, labs: [{...grade.labs[0]!, checksum: submission}]};
+    });
+    const parse = sinon.spy(typescriptLanguage.parser, 'parse');
+    pagesWith(grades, Object.fromEntries(names.map(name => [name, {'log.ts': `let ${name};`}])));
+    expect(parse.callCount).to.equal(names.length);
+  });
+
   const pages = pagesFor('ada');
   const page = pages.get('report/submissions/ada.html')!;
 
