@@ -83,12 +83,14 @@ function send(test: Mocha.Test, state: PlainTest['state'], error?: Error): void 
   process.send?.(sent);
 }
 
+const SHORTENED_VALUE = /…|\[ Array\(\d+\) ]|{ Object \(/;
+
 /** Chai shortens the values in its message, so they travel beside it. */
 function plainError(
   {name, message, stack, actual, expected}: Error & {actual?: unknown; expected?: unknown},
 ): NonNullable<SentTest['error']> {
   const plain = {name, message, ...stack === undefined ? {} : {stack}};
-  if (!message.includes('…')) return plain;
+  if (!SHORTENED_VALUE.test(message)) return plain;
   if (typeof actual === 'string' && typeof expected === 'string' && expected.includes('\n')) {
     return {...plain, actual, expected};
   }

@@ -67,6 +67,14 @@ describe('tests beside', () => {
     expect(lines.join('\n')).to.include('the-last-of-three.ts').and.to.include('long-values.ts:7');
   });
 
+  it('tell a value of which chai names only the kind', async () => {
+    const beside = new SpecProcesses([path.join(fixtures, 'hidden-values.ts')]);
+    void beside.work();
+    const messages: string[] = [];
+    for await (const tests of beside.all()) messages.push(...tests.map(told));
+    expect(messages.join()).to.include(', in a list').and.to.include(', in an object');
+  });
+
   it('say how far they are, with the files under way and the failures so far', async () => {
     const beside = onBusyMachine(['sound', 'alone']);
     const working = beside.work();
