@@ -86,7 +86,8 @@ describe('npm run check -- --changed', () => {
 
   it('passes if the linters ignore the only changed file', async () => {
     write(IGNORED, FAULTY);
-    expect(await check()).to.include('All 3 checks passed.');
+    expect(await check()).to.include('All 4 checks passed.')
+      .and.include('Imports between parts passed.');
   });
 
   it('lints all files if their names would not fit into a command on Windows', async () => {

@@ -114,7 +114,7 @@ function describeKitTests(): void {
 
   itAtFullSize('leaves npm run check green', async () => {
     const {kit} = await kitWithLabs();
-    expect(kit.type('node tests/kit/house/lint/check.js')).to.include('All 4 checks passed.');
+    expect(kit.type('node tests/kit/house/lint/check.js')).to.include('All 5 checks passed.');
   });
 
   itAtFullSize('leaves npm test green', async () => {

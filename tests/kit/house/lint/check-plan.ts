@@ -6,7 +6,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
+import {allParts} from '../../../../harness/parts/all-parts';
 import {listChangedFiles} from '../../../../harness/tools/changed/changed-files';
+import {importsAcrossBorders} from '../../parts/borders';
 import {
   checkProject, checkProjects, findDeadCode, lintKit, lintWithTypes, WHOLE_KIT,
 } from './checks';
@@ -28,12 +30,19 @@ const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 /** Windows allows 32,767 characters in a command line, and other words need some of them. */
 const PATHS_LENGTH_MAX = 24_000;
 
+/** This check runs in the command's own process, so it comes last. */
+const IMPORTS: Check = {
+  name: 'Imports between parts',
+  run: () => Promise.resolve(importsAcrossBorders(allParts()).join('\n')),
+};
+
 export function planWholeCheck(eslintWords: readonly string[]): CheckPlan {
   const checks = [
     {name: 'Types', run: checkProjects},
     {name: 'ESLint', run: () => lintKit(eslintWords)},
     {name: 'Oxlint', run: () => lintWithTypes()},
     {name: 'knip', run: () => findDeadCode()},
+    IMPORTS,
   ];
   return {checks, notes: []};
 }
@@ -53,6 +62,7 @@ export function planChangedCheck(
     checks.push({name: 'ESLint', run: () => lintKit(eslintWords, kit, paths)});
     checks.push({name: 'Oxlint', run: () => lintWithTypes(kit, paths)});
   }
+  checks.push(IMPORTS);
   const notes = [
     describeLinting(files.length, fitsCommandLine),
     'Skipped knip, and the type checks with the reference, of JavaScript and of browser pages.',
