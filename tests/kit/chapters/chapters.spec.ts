@@ -83,6 +83,9 @@ describe('the figures of the labs', () => {
       const runs = figures.filter(figure => 'story' in figure);
       files.push(...runs.map(({name}) => `${folder}/${name}.json`));
     }
-    expect(listKitFiles('labs').filter(file => file.includes('/figures/'))).to.have.members(files);
+    const stored = listKitFiles('labs').filter(file => file.includes('/figures/'));
+    expect(stored.filter(file => !files.includes(file)), 'no page declares these, so delete them')
+      .to.deep.equal([]);
+    expect(stored, 'run: npm run refresh figures').to.have.members(files);
   });
 });

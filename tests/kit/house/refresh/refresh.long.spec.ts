@@ -83,7 +83,7 @@ describe('npm run refresh', () => {
     expect(stdout).to.include('recorded, but not recognised');
   });
 
-  for (const words of [['rule'], ['--grep', 'lab 4']]) {
+  for (const words of [['rule'], ['--grep', 'lab 4'], ['demo', '--grep', 'nonesuch']]) {
     it(`refuses in one line: ${words.join(' ')}`, () => {
       const {status, stderr} = refresh(...words);
       expect([status, stderr.trim().split('\n').length], stderr).to.deep.equal([2, 1]);

@@ -17,6 +17,8 @@ import type {Kind, KindName} from './kinds';
 
 const NAMES = Object.keys(KINDS) as readonly KindName[];
 const NAME_WIDTH = Math.max(...NAMES.map(name => name.length)) + 2;
+/** Mocha's output ends like this only if it has run no test. */
+const NO_TEST = /\n {2}0 passing \(\w+\)\s*$/;
 
 function digestFiles({files}: Kind): ReadonlyMap<string, string> {
   return new Map(fs.globSync(files, {cwd: root}).sort().map(file => path.join(root, file))
@@ -51,6 +53,10 @@ function refresh(asked: readonly KindName[], {grep}: {readonly grep?: string}): 
     process.stdout.write(name.padEnd(NAME_WIDTH));
     const before = digestFiles(KINDS[name]);
     const failure = runSpecs(KINDS[name], grep);
+    if (grep !== undefined && NO_TEST.test(failure ?? '')) {
+      process.stdout.write('\n');
+      program.error(`error: no test of ${name} has "${grep}" in its title`);
+    }
     const changed = [...digestFiles(KINDS[name])]
       .filter(([file, digest]) => before.get(file) !== digest).map(([file]) => `  ${file}\n`);
     const outcome = `${failure === undefined ? '' : 'failed, '}${countFiles(changed.length)}`;
