@@ -12,7 +12,7 @@ import type {Operation} from '../../linearizability/history';
 import {kvModel} from '../../linearizability/kv-model';
 import type {KvInput, KvOutput} from '../../linearizability/kv-model';
 import type {ServerId} from '../../raft/messages';
-import {awakeMs} from './awake-time';
+import {awakeMs} from './check-clock';
 
 export type Answer =
   | {readonly kind: 'done'; readonly output: KvOutput; readonly server?: ServerId}

@@ -15,7 +15,7 @@ import {leaderOf} from '../who-leads';
 import {KV_ADVICE} from './advice';
 import type {FaultName} from './advice';
 import {Answers} from './answers';
-import {within} from './awake-time';
+import {within} from './check-clock';
 import {contradictionInRaft, historyText} from './contradiction';
 import type {Contradiction} from './contradiction';
 import {FAULTS, Faults} from './faults';

@@ -10,7 +10,7 @@ import {Chance} from '../../world/chance';
 import type {Cluster} from '../cluster';
 import {isWith, keepVoters, leaderOf} from '../who-leads';
 import type {FaultName} from './advice';
-import {within} from './awake-time';
+import {within} from './check-clock';
 import type {Load} from './load';
 import type {SessionClient} from './session-client';
 

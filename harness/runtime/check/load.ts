@@ -10,7 +10,7 @@ import type {KvInput} from '../../linearizability/kv-model';
 import type {ServerId} from '../../raft/messages';
 import {Chance} from '../../world/chance';
 import type {Answer} from './answers';
-import {awakeMs, within} from './awake-time';
+import {awakeMs, within} from './check-clock';
 import type {Questions} from './questions';
 import {RedisClient} from './redis-client';
 import type {RedisClientParts} from './redis-client';

@@ -6,7 +6,7 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import type {Members} from '../../raft/members';
 import type {FaultName} from '../check/advice';
-import {awakeMs} from '../check/awake-time';
+import {awakeMs} from '../check/check-clock';
 import {ClusterCheck} from '../check/cluster-check';
 import type {CheckOptions} from '../check/cluster-check';
 import {requestPatiently} from '../typed-orders';

@@ -6,7 +6,7 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import type {ChangeRefusal, Members} from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
-import {within} from '../check/awake-time';
+import {within} from '../check/check-clock';
 import type {CallAnswer} from '../machine';
 import {RefusedRequest} from '../redis/command';
 import type {Command} from '../redis/command';

@@ -9,7 +9,7 @@ import crypto from 'node:crypto';
 import {setTimeout as wait} from 'node:timers/promises';
 import {REGISTER} from '../../guests/shards/messages';
 import type {Answer, Question} from '../../guests/shards/messages';
-import {awakeMs} from '../check/awake-time';
+import {awakeMs} from '../check/check-clock';
 import type {ServerAddress} from '../redis/command';
 import {RedisConnection} from '../redis/redis-connection';
 import type {RedisAnswer} from '../redis/redis-connection';

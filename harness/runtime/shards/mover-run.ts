@@ -8,7 +8,7 @@
 import {REGISTER} from '../../guests/shards/messages';
 import type {Answer, Configurations, Question} from '../../guests/shards/messages';
 import type {Json} from '../../raft/messages';
-import {awakeMs} from '../check/awake-time';
+import {awakeMs} from '../check/check-clock';
 import {AskingBox} from './asking-box';
 import {GroupLinks} from './group-links';
 import type {GroupId} from './groups';

@@ -3,7 +3,7 @@
  * come.
  */
 import {startLimit} from '../../../host/awake-clock';
-import {within} from '../../check/awake-time';
+import {within} from '../../check/check-clock';
 
 /** Something did not happen in time. It may be the machine's fault. */
 export class TooSlow extends Error {

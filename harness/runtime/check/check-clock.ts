@@ -8,7 +8,10 @@ import {AwakeClock} from '../../host/awake-clock';
 
 const LOOK_EVERY_MS = 10;
 
-const clock = new AwakeClock();
+/** A tick on a test's fake timers would be the last one, so the ticks keep the real timers. */
+const clock = new AwakeClock({
+  timers: {setTimeout, clearTimeout, performance: {now: () => performance.now()}},
+});
 
 /** Only the difference of two readings has a meaning. */
 export function awakeMs(): number {

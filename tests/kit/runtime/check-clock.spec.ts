@@ -2,9 +2,10 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {Answers} from '../../../harness/runtime/check/answers';
-import {within} from '../../../harness/runtime/check/awake-time';
+import {awakeMs, within} from '../../../harness/runtime/check/check-clock';
 import {Load} from '../../../harness/runtime/check/load';
 import {expectWithin, soon} from '../../../harness/runtime/shards/check/in-time';
+import {eventually} from '../waiting';
 
 const LIMIT_MS = 3_000;
 const SLEEP_MS = 20 * 60_000;
@@ -45,6 +46,15 @@ describe('the check of a real cluster', () => {
     expect(outcome).to.equal('waiting');
     await clock.tickAsync(LIMIT_MS);
     expect(outcome).to.equal('an answer did not come within 3 s');
+  });
+
+  it('leaves no tick on fake timers', async () => {
+    clock.restore();
+    awakeMs();
+    clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout']});
+    const now = sinon.spy(performance, 'now');
+    await eventually('the clock ticks', () => now.called).finally(() => now.restore());
+    expect(clock.countTimers()).to.equal(0);
   });
 
   it('asks again for a leader after a sleep', async () => {
