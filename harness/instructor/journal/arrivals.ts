@@ -19,6 +19,14 @@ export function firstWrittenAt(lab: number, handIns: readonly HandIn[]): string 
   return earliest(handIns.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
 }
 
+/** Finds the date of an upload's newest file. The lines are about one submission. */
+export function uploadWrittenMs(handIns: readonly HandIn[]): number {
+  const newestMs = ({labFiles}: HandIn): number =>
+    Math.max(0, ...Object.values(labFiles).map(({writtenAt}) => Date.parse(writtenAt ?? '') || 0));
+  const dates = handIns.map(newestMs).filter(ms => ms > 0);
+  return dates.length === 0 ? 0 : Math.min(...dates);
+}
+
 /** Finds the date of the newest file on which a lab runs. */
 export function inputsWrittenAt(lab: number, handIns: readonly HandIn[]): string | undefined {
   return latestMoment(listInputLabs(lab).map(input => firstWrittenAt(input, handIns)));

@@ -19,16 +19,21 @@ export function inOrderOfTime(
   handIns: readonly HandedIn[], {isCourse = false}: {readonly isCourse?: boolean},
 ): readonly HandedIn[] {
   if (handIns[0]?.dated === undefined) return handIns;
-  const tiesSettled = isCourse ? handIns.toSorted(worseFirst) : handIns;
+  const tiesSettled = isCourse ? handIns.toSorted(compareTied) : handIns;
   return tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
 }
 
-/** Two submissions may differ only outside the lab's files, so the checksum decides last. */
-function worseFirst(a: HandedIn, b: HandedIn): number {
+/**
+ * Orders hand-ins that have the same time, without the order in which they were graded.
+ * Uploads that differ only outside the lab's files have the same time if their files date them.
+ */
+function compareTied(a: HandedIn, b: HandedIn): number {
   const countErrors = ({typeErrors = []}: HandedIn): number => typeErrors.length;
+  const uploadMs = ({dated}: HandedIn): number => dated!.uploadWrittenMs ?? 0;
   return a.grade.points - b.grade.points ||
-    countErrors(b) - countErrors(a) ||
     a.dated!.files.localeCompare(b.dated!.files) ||
+    uploadMs(a) - uploadMs(b) ||
+    countErrors(b) - countErrors(a) ||
     (a.grade.checksum ?? '').localeCompare(b.grade.checksum ?? '');
 }
 

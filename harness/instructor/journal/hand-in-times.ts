@@ -32,6 +32,8 @@ export interface HandInTime {
     readonly files: string;
     /** ISO 8601: the time of the newest of them. */
     readonly writtenAt: string | undefined;
+    /** The time of the upload's newest file, in any lab. It is 0 if no file has a date. */
+    readonly uploadWrittenMs?: number;
   };
 }
 
