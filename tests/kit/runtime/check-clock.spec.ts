@@ -51,8 +51,8 @@ describe('the check of a real cluster', () => {
   it('leaves no tick on fake timers', async () => {
     clock.restore();
     awakeMs();
-    clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout']});
-    const now = sinon.spy(performance, 'now');
+    clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']});
+    const now = sinon.spy(clock.performance, 'now');
     await eventually('the clock ticks', () => now.called).finally(() => now.restore());
     expect(clock.countTimers()).to.equal(0);
   });
