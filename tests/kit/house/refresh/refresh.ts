@@ -28,7 +28,7 @@ function digestFiles({files}: Kind): ReadonlyMap<string, string> {
 /** Returns mocha's output if a spec fails. */
 function runSpecs({specs}: Kind, grep: string | undefined): string | undefined {
   const words = [
-    require.resolve('mocha/bin/mocha.js'), '--reporter', 'dot',
+    require.resolve('mocha/bin/mocha.js'), '--reporter', 'dot', '--no-color',
     ...grep === undefined ? [] : ['--fail-zero', `--fgrep=${grep}`],
     ...specs.map(spec => `tests/kit/${spec}`),
   ];
