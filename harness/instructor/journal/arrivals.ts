@@ -6,7 +6,7 @@
  * Read next: versions.ts, which asks; hand-in-times.ts, for files that no list dates.
  */
 import {timeWithoutList} from './hand-in-times';
-import type {HandInTime} from './hand-in-times';
+import type {HandInTime, UploadTimes} from './hand-in-times';
 import type {HandIn} from './hand-ins';
 import {listInputLabs} from './lab-inputs';
 
@@ -19,12 +19,17 @@ export function firstWrittenAt(lab: number, handIns: readonly HandIn[]): string 
   return earliest(handIns.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
 }
 
-/** Finds the date of an upload's newest file. The lines are about one submission. */
-export function uploadWrittenMs(handIns: readonly HandIn[]): number {
-  const newestMs = ({labFiles}: HandIn): number =>
-    Math.max(0, ...Object.values(labFiles).map(({writtenAt}) => Date.parse(writtenAt ?? '') || 0));
-  const dates = handIns.map(newestMs).filter(ms => ms > 0);
-  return dates.length === 0 ? 0 : Math.min(...dates);
+/** The lines are about one submission. */
+export function findUploadTimes(handIns: readonly HandIn[]): UploadTimes {
+  const newestMs = (moments: readonly (string | undefined)[]): number =>
+    Math.max(0, ...moments.map(moment => Date.parse(moment ?? '') || 0));
+  const dates = handIns
+    .map(({labFiles}) => newestMs(Object.values(labFiles).map(({writtenAt}) => writtenAt)))
+    .filter(ms => ms > 0);
+  return {
+    statedMs: newestMs(uncorrected(handIns).map(({stated}) => stated.submittedAt)),
+    writtenMs: dates.length === 0 ? 0 : Math.min(...dates),
+  };
 }
 
 /** Finds the date of the newest file on which a lab runs. */

@@ -9,6 +9,9 @@ import type {LabGrade} from '../model/grade';
 import type {HandInTime} from './hand-in-times';
 import type {HandIn} from './hand-ins';
 
+/** Returns the points that a hand-in's type errors cost. */
+type FindPenalty = (handIn: HandedIn) => number;
+
 /**
  * Sorts the hand-ins of one lab.
  *
@@ -17,23 +20,26 @@ import type {HandIn} from './hand-ins';
  */
 export function inOrderOfTime(
   handIns: readonly HandedIn[], {isCourse = false}: {readonly isCourse?: boolean},
+  findPenalty: FindPenalty,
 ): readonly HandedIn[] {
   if (handIns[0]?.dated === undefined) return handIns;
-  const tiesSettled = isCourse ? handIns.toSorted(compareTied) : handIns;
+  const byPoints = (a: HandedIn, b: HandedIn): number =>
+    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files) ||
+    compareUploads(a, b, findPenalty);
+  const tiesSettled = isCourse ? handIns.toSorted(byPoints) : handIns;
   return tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
 }
 
 /**
- * Orders hand-ins that have the same time, without the order in which they were graded.
- * Uploads that differ only outside the lab's files have the same time if their files date them.
+ * Orders uploads that differ only outside the lab's files, whichever was graded first.
+ * The dates of files must cost no points here, because deleting a file makes an upload look older.
  */
-function compareTied(a: HandedIn, b: HandedIn): number {
-  const countErrors = ({typeErrors = []}: HandedIn): number => typeErrors.length;
-  const uploadMs = ({dated}: HandedIn): number => dated!.uploadWrittenMs ?? 0;
-  return a.grade.points - b.grade.points ||
-    a.dated!.files.localeCompare(b.dated!.files) ||
-    uploadMs(a) - uploadMs(b) ||
-    countErrors(b) - countErrors(a) ||
+function compareUploads(a: HandedIn, b: HandedIn, findPenalty: FindPenalty): number {
+  const [one, other] = [a.dated!.upload, b.dated!.upload];
+  if (!one || !other) return Number(one !== undefined) - Number(other !== undefined);
+  return one.statedMs - other.statedMs ||
+    findPenalty(b) - findPenalty(a) ||
+    one.writtenMs - other.writtenMs ||
     (a.grade.checksum ?? '').localeCompare(b.grade.checksum ?? '');
 }
 

@@ -32,9 +32,17 @@ export interface HandInTime {
     readonly files: string;
     /** ISO 8601: the time of the newest of them. */
     readonly writtenAt: string | undefined;
-    /** The time of the upload's newest file, in any lab. It is 0 if no file has a date. */
-    readonly uploadWrittenMs?: number;
+    /** Lines before schema 8 lack this, and keep the order of their gradings. */
+    readonly upload?: UploadTimes;
   };
+}
+
+/** These times belong to a whole upload, and to no lab. An unknown one is 0. */
+export interface UploadTimes {
+  /** A platform or a list has given this time. */
+  readonly statedMs: number;
+  /** The date of the newest file that belongs to any lab. */
+  readonly writtenMs: number;
 }
 
 const MINUTE_MS = 60_000;

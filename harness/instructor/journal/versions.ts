@@ -9,7 +9,7 @@
 import type {LabFound} from '../model/found';
 import {isOfOtherLabs} from '../model/other-labs';
 import {
-  cameAgain, cameIn, firstGradedAt, firstWrittenAt, inputsCameAt, inputsWrittenAt, uploadWrittenMs,
+  cameAgain, cameIn, findUploadTimes, firstGradedAt, firstWrittenAt, inputsCameAt, inputsWrittenAt,
 } from './arrivals';
 import type {Arrival} from './arrivals';
 import {gradingThatStands, listFormerVersions} from './former-versions';
@@ -113,7 +113,7 @@ function datedVersions(
     const ofSameCode = lines.filter(line => labInputsKey(line, lab) === submitted.inputs);
     first = {...first, gradedAt: firstGradedAt(ofSameCode)};
   }
-  const dated = {files, writtenAt, uploadWrittenMs: uploadWrittenMs(submitted.lines)};
+  const dated = {files, writtenAt, upload: findUploadTimes(submitted.lines)};
   const times = [first, ...cameAgain(lab, lines, first)];
   return times.map(time => ({...submitted.result!, ...time, dated}));
 }

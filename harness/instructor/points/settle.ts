@@ -27,7 +27,9 @@ import type {LateDays} from './late-days';
 import {listAttempts} from './list-attempts';
 import {joinRepeatedHandIns} from './repeated-hand-ins';
 import {sharedLabGrade} from './settled-labs';
-import {chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors} from './type-penalty';
+import {
+  chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors, typePenaltyFor,
+} from './type-penalty';
 import type {ChargedChoice} from './type-penalty';
 import {awaitsTime, judgeUndated, withoutUndatedCopies} from './undated-work';
 
@@ -106,7 +108,8 @@ function withTimes(
     const handIn = {...withMoment(when, found.lab, dates), grade};
     return judgeUndated(handIn, ownPolicy, acceptsFileTimes);
   });
-  return inOrderOfTime(timed, unsettled);
+  return inOrderOfTime(timed, unsettled,
+    ({typeErrors = []}) => typePenaltyFor(typeErrors, ownPolicy));
 }
 
 function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
