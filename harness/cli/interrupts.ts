@@ -8,15 +8,17 @@
 const SAME_WITHIN_MS = 500;
 
 export class Interrupts {
-  private readonly asked = Promise.withResolvers<void>();
   /** Resolves at the first Ctrl-C, or whatever else asks for an end. */
-  readonly first = this.asked.promise;
+  readonly first: Promise<void>;
+  private resolveFirst!: () => void;
   private firstAtMs: number | undefined;
 
   /** @param again is called at each further one. */
   constructor(
     private readonly again: () => void, private readonly now = () => performance.now(),
-  ) {}
+  ) {
+    this.first = new Promise(resolve => { this.resolveFirst = resolve; });
+  }
 
   /** Listens to all that ends a program that runs in a terminal. Only Windows has Ctrl-Break. */
   listen(): this {
@@ -31,7 +33,7 @@ export class Interrupts {
   readonly take = (): void => {
     if (this.firstAtMs === undefined) {
       this.firstAtMs = this.now();
-      this.asked.resolve();
+      this.resolveFirst();
     } else if (this.now() - this.firstAtMs >= SAME_WITHIN_MS) {
       this.again();
     }

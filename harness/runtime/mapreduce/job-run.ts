@@ -74,7 +74,8 @@ export class JobRun {
   private isOver = false;
   /** Ticks at which all workers had started, and none had a task. */
   private idleTicks = 0;
-  private readonly result = Promise.withResolvers<readonly string[]>();
+  private resolve!: (result: readonly string[]) => void;
+  private reject!: (error: Error) => void;
 
   constructor(private readonly options: JobOptions) {
     const {job, pieces, reduces} = options;
@@ -87,7 +88,10 @@ export class JobRun {
 
   /** @returns the lines of the result. @throws JobFailed */
   async run(): Promise<readonly string[]> {
-    const {promise: result, resolve} = this.result;
+    const result = new Promise<readonly string[]>((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
     // It may fail before anybody waits for it.
     result.catch(() => undefined);
     const {subject, tell} = this.options;
@@ -100,7 +104,7 @@ export class JobRun {
     const watch = setInterval(() => this.expectTasks(), TICK_MS);
     try {
       await this.coordinator.boot();
-      void this.coordinator.call('run').then(lines => resolve(lines as readonly string[]));
+      void this.coordinator.call('run').then(lines => this.resolve(lines as readonly string[]));
       for (const worker of this.workers) this.launch(worker);
       return await result;
     } finally {
@@ -140,7 +144,7 @@ export class JobRun {
   }
 
   private fail(line: string): void {
-    this.result.reject(new JobFailed(line));
+    this.reject(new JobFailed(line));
   }
 
   private launch(worker: Worker): void {

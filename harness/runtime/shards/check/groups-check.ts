@@ -54,7 +54,8 @@ export class GroupsCheck {
   private readonly moves: Moves;
   private readonly led = new Map<string, string>();
   /** A server that ends by itself ends the check. */
-  private readonly serverEnded = Promise.withResolvers<CheckResult>();
+  private readonly serverEnded: Promise<CheckResult>;
+  private end!: (result: CheckResult) => void;
 
   constructor(private readonly options: GroupsCheckOptions) {
     const {subject: {folder}, seed, servers, groups, data, port, serverPort, raft} = options;
@@ -62,6 +63,7 @@ export class GroupsCheck {
       servers, groups, data, port, serverPort, subject: folder, holdUnsynced: true,
       isShortLived: true, restartAfterMs: RESTART_AFTER_MS, ...raft === undefined ? {} : {raft},
     }, event => this.hear(event));
+    this.serverEnded = new Promise(resolve => { this.end = resolve; });
     const shards = SHARDS_IN_USE;
     const load = this.load = new ShardsLoad({cluster, subject: folder, shards, seed});
     this.moves = new Moves({
@@ -74,7 +76,7 @@ export class GroupsCheck {
   async run(): Promise<CheckResult> {
     await this.cluster.start();
     try {
-      return await Promise.race([this.useAndJudge(), this.serverEnded.promise]);
+      return await Promise.race([this.useAndJudge(), this.serverEnded]);
     } finally {
       this.load.abandon();
       await this.cluster.stop();
@@ -187,7 +189,7 @@ export class GroupsCheck {
     if (event.kind === 'ended') {
       const line = `${event.server} has ended: ${event.line}`;
       this.moves.happened({what: line});
-      this.serverEnded.resolve({kind: 'ended', line});
+      this.end({kind: 'ended', line});
     }
     for (const [place, part] of this.cluster.parts.entries()) {
       const leader = leaderOf(part.view());

@@ -21,10 +21,12 @@ export async function expectWithin(ms: number, what: string, holds: () => boolea
 
 /** @throws TooSlow */
 export async function soon<T>(awaited: Promise<T>, what: string, ms: number): Promise<T> {
-  const late = Promise.withResolvers<never>();
-  const cancel = startLimit(ms, () => late.reject(new TooSlow(ms, what)));
+  let cancel!: () => void;
+  const late = new Promise<never>((_, reject) => {
+    cancel = startLimit(ms, () => reject(new TooSlow(ms, what)));
+  });
   try {
-    return await Promise.race([awaited, late.promise]);
+    return await Promise.race([awaited, late]);
   } finally {
     cancel();
   }

@@ -69,13 +69,15 @@ export class ShardsLoad {
   private count = 0;
   private failure: Error | undefined;
   /** Rejects if the code of a client has stopped, which then never answers. */
-  private readonly stopped = Promise.withResolvers<never>();
+  private readonly stopped: Promise<never>;
+  private stop!: (failure: Error) => void;
 
   constructor(private readonly options: LoadOptions) {
     this.links = new GroupLinks(options.cluster.groups);
     this.chance = new Chance(options.seed, 'clients');
+    this.stopped = new Promise((_, reject) => { this.stop = reject; });
     // It may stop when nobody waits for an answer.
-    this.stopped.promise.catch(() => undefined);
+    this.stopped.catch(() => undefined);
   }
 
   async begin(): Promise<void> {
@@ -156,7 +158,7 @@ export class ShardsLoad {
         this.moving === undefined ? LOSS.always : LOSS.whileMoving),
       failed: line => {
         this.failure ??= new ClientStopped(line);
-        this.stopped.reject(this.failure);
+        this.stop(this.failure);
       },
     });
     this.boxes.push(box);
@@ -174,8 +176,7 @@ export class ShardsLoad {
     this.underWay.set(name, {sinceMs: this.answers.nowMs(), input});
     const given = {shard: shardOfKey(input.key), operation: input};
     const answer = await this.answers.record(name, input, async () => {
-      const answer = box.call('perform', given);
-      const output = await Promise.race([answer, this.stopped.promise]) as KvOutput;
+      const output = await Promise.race([box.call('perform', given), this.stopped]) as KvOutput;
       return {kind: 'done', output, ...this.servedBy(name)};
     });
     this.underWay.delete(name);
