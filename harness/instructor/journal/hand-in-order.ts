@@ -32,13 +32,13 @@ export function inOrderOfTime(
 
 /**
  * Orders uploads that differ only outside the lab's files, whichever was graded first.
- * The dates of files must cost no points here, because deleting a file makes an upload look older.
+ * The penalty decides first, because a time that is not the lab's must cost no points.
  */
 function compareUploads(a: HandedIn, b: HandedIn, findPenalty: FindPenalty): number {
   const [one, other] = [a.dated!.upload, b.dated!.upload];
   if (!one || !other) return Number(one !== undefined) - Number(other !== undefined);
-  return one.statedMs - other.statedMs ||
-    findPenalty(b) - findPenalty(a) ||
+  return findPenalty(b) - findPenalty(a) ||
+    one.statedMs - other.statedMs ||
     one.writtenMs - other.writtenMs ||
     (a.grade.checksum ?? '').localeCompare(b.grade.checksum ?? '');
 }
