@@ -19,7 +19,7 @@ export function firstWrittenAt(lab: number, handIns: readonly HandIn[]): string 
   return earliest(handIns.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
 }
 
-/** The lines are about one submission. */
+/** Dates a whole upload, to break a tie. The lines are about one submission. */
 export function findUploadTimes(handIns: readonly HandIn[]): UploadTimes {
   const newestMs = (moments: readonly (string | undefined)[]): number =>
     Math.max(0, ...moments.map(moment => Date.parse(moment ?? '') || 0));
