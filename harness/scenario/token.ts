@@ -25,6 +25,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.9.0', []],
   ['0.10.0', []],
   ['0.11.0', []],
+  ['0.12.0', []],
 ]);
 
 const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;

@@ -197,7 +197,7 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
-    const since11 = ['0.11.0', kitVersion()];
+    const since11 = ['0.11.0', '0.12.0', kitVersion()];
     const since10 = ['0.10.0', ...since11];
     const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', ...since10];
     const exactVersions = (lab: number, name = 'late-vote'): string[] =>
