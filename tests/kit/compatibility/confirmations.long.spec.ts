@@ -115,7 +115,7 @@ describe('a stored confirmation', () => {
         const request = {student: 's1', part: '1', points, reason};
         await printedBy(() => adjustPoints(trial.open(), request));
         if (kit === 'an older kit') {
-          writeJournal(trial.read(JOURNAL).replace(/(?<="kind":"act","schema":)12/, '9'));
+          writeJournal(trial.read(JOURNAL).replace(/(?<="kind":"act","schema":)13/, '9'));
         }
         await report();
         expect(countConfirmations()).to.equal(0);

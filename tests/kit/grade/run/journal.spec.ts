@@ -112,10 +112,10 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 13, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 13, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 13}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 13/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 14, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 14, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 14}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 14/);
   });
 
   it('with newer rules is refused, even if its schema is known', () => {
