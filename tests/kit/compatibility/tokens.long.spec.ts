@@ -27,6 +27,7 @@ const VERSIONS = [
   {release: 'de28e06d', archive: 'reference', folder: ''},
   {release: 'e1ceed97', archive: 'reference', folder: ''},
   {release: '6626916c', archive: 'reference', folder: ''},
+  {release: 'd478c426', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
