@@ -139,8 +139,6 @@ export interface Fault {
   readonly stack: readonly string[];
   /** For 'not written': which function of which lab. */
   readonly todo?: {readonly lab: number; readonly functionName: string};
-  /** @deprecated It is never set. */
-  readonly isKnownLoop?: boolean;
   /** For 'loop': the loop has had only few turns, and might have ended with all of them. */
   readonly isEarly?: true;
   /** For 'contract': whether a value is no plain JSON. */

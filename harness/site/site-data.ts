@@ -85,9 +85,6 @@ export interface Pieces extends Required<Additions> {
   readonly types: {readonly script: string; readonly files: Texts};
 }
 
-/** The type checker also tries the options in this file, as scenario/type-check.ts does. */
-export const FORMER_OPTIONS_FILE = 'former-options.json';
-
 export const PIECES_GLOBAL = 'flotillaPieces';
 
 /**

@@ -9,9 +9,8 @@ import type {CopyFiles} from '../instructor/handout/copy-files';
 import {packageFolder, TYPES} from '../host/folders.js';
 import {importedFiles} from '../parts/imports';
 import {isKitFile} from '../parts/kit-files';
-import {FORMER_OPTIONS} from '../scenario/type-check';
+import {BUILT_IN_TYPES} from '../scenario/type-check';
 import {listFilesDeep} from '../system/folder-entries';
-import {FORMER_OPTIONS_FILE} from './site-data';
 import type {Texts} from './site-data';
 
 const OF_COPY =
@@ -26,10 +25,10 @@ export interface TypeFiles {
 }
 
 export function collectTypeFiles(copy: CopyFiles): TypeFiles {
-  const files: Record<string, string> = {[FORMER_OPTIONS_FILE]: JSON.stringify(FORMER_OPTIONS)};
+  const files: Record<string, string> = {};
   const inputs: string[] = [];
   // Iterating over a set or a map also visits the items that are added meanwhile.
-  const needed = new Set([...copy.keys()].filter(file => OF_COPY.test(file)));
+  const needed = new Set([BUILT_IN_TYPES, ...copy.keys().filter(file => OF_COPY.test(file))]);
   for (const file of needed) {
     files[file] = copy.get(file)?.toString() ?? '';
     if (!isKitFile(file)) continue;

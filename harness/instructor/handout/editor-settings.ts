@@ -13,7 +13,7 @@ import {readKitFile} from '../../parts/kit-files';
 import {TEST_MODULES} from '../../protocols/given-files';
 import {warmUp} from '../../scenario/labs';
 import {contractModules} from '../../scenario/subject';
-import {FORMER_OPTIONS, STUDENT_OPTIONS} from '../../scenario/type-check';
+import {BUILT_IN_TYPES, STUDENT_OPTIONS} from '../../scenario/type-check';
 import {readJson} from './student-package';
 
 export const EDITOR_SETTINGS = '.vscode/settings.json';
@@ -97,7 +97,7 @@ export const PRETTIER_IGNORE = '# Format only your own code.\n/*\n!/skeleton/\n'
 /** The project of the tests and the harness, which need the kit's own options. */
 export const TEST_TYPE_SETTINGS = {
   extends: '../tsconfig.json',
-  compilerOptions: FORMER_OPTIONS,
+  compilerOptions: {noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true},
   include: ['.', '../harness', '../labs', '../skeleton'],
 };
 
@@ -106,7 +106,7 @@ export function typeSettings(): object {
   const settings = readJson('tsconfig.json');
   const compilerOptions = {...settings['compilerOptions'] as object, ...STUDENT_OPTIONS};
   const include = ['skeleton', 'unlocked', 'revised'];
-  return {compilerOptions, include, exclude: ['tests/*/variants']};
+  return {compilerOptions, files: [BUILT_IN_TYPES], include, exclude: ['tests/*/variants']};
 }
 
 /**

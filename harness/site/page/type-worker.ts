@@ -4,7 +4,6 @@
  * Read next: type-service.ts, which asks it; ../type-files.ts.
  */
 import type TypeScript from 'typescript';
-import {FORMER_OPTIONS_FILE} from '../site-data';
 import type {Texts} from '../site-data';
 
 declare const ts: typeof TypeScript;
@@ -38,26 +37,29 @@ export interface TypeQuestion {
   readonly position: number;
 }
 
+interface ProjectFile {
+  readonly compilerOptions: unknown;
+  readonly files: readonly string[];
+}
+
 const SKELETON = '/skeleton/';
 
 class Project {
   private readonly service: TypeScript.LanguageService;
-  /** These two see only the checked files, so a scratch file cannot change a verdict. */
+  /** This one sees only the checked files, so a scratch file cannot change a verdict. */
   private readonly labService: TypeScript.LanguageService;
-  private readonly formerLabService: TypeScript.LanguageService;
+  private readonly declarationFiles: readonly string[];
   private readonly parsedFiles = ts.createDocumentRegistry(true);
   private work: Texts = {};
   private checkedNames: readonly string[] = [];
 
   constructor(private readonly files: Texts) {
-    const {compilerOptions} = JSON.parse(files['tsconfig.json']!) as {compilerOptions: unknown};
-    const {options} = ts.convertCompilerOptionsFromJson(compilerOptions, '/');
+    const project = JSON.parse(files['tsconfig.json']!) as ProjectFile;
+    this.declarationFiles = project.files.map(file => `/${file}`);
+    const {options} = ts.convertCompilerOptionsFromJson(project.compilerOptions, '/');
     const settings = {...options, noUnusedLocals: false, noUnusedParameters: false};
     this.service = this.createService(settings, () => Object.keys(this.work));
     this.labService = this.createService(settings, () => this.checkedNames);
-    const formerOptions = JSON.parse(files[FORMER_OPTIONS_FILE]!) as TypeScript.CompilerOptions;
-    this.formerLabService =
-      this.createService({...settings, ...formerOptions}, () => this.checkedNames);
   }
 
   private createService(
@@ -68,7 +70,8 @@ class Project {
       getCompilationSettings: () => settings,
       getCurrentDirectory: () => '/',
       getDefaultLibFileName: () => '/node_modules/typescript/lib/lib.d.ts',
-      getScriptFileNames: () => listNames().map(name => SKELETON + name),
+      getScriptFileNames: () =>
+        [...this.declarationFiles, ...listNames().map(name => SKELETON + name)],
       getScriptVersion: file => this.read(file) ?? '',
       getScriptSnapshot: file => ts.ScriptSnapshot.fromString(this.read(file) ?? ''),
       fileExists: file => this.read(file) !== undefined,
@@ -95,10 +98,7 @@ class Project {
     this.checkedNames = names.filter(name => Object.hasOwn(this.work, name));
     const files = this.labService.getProgram()!.getSourceFiles().map(source => source.fileName)
       .filter(file => file.startsWith(SKELETON));
-    const problems = findProblems(this.labService, files);
-    if (problems.length === 0) return problems;
-    const formerProblems = findProblems(this.formerLabService, files);
-    return formerProblems.length < problems.length ? formerProblems : problems;
+    return findProblems(this.labService, files);
   }
 
   completions(file: string, position: number): TypeAnswers['completions'] {

@@ -7,6 +7,7 @@ import {root} from '../../../harness/host/register.js';
 import {checkTypes, errorsIn} from '../../../harness/scenario/type-check';
 import {typeCheckers} from '../../../harness/system/native-compiler.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {casesToTest} from '../full-size';
 
 const SUBJECT = {folder: path.join(root, 'skeleton'), name: 'skeleton'};
 
@@ -58,6 +59,21 @@ describe('type errors', () => {
         "skeleton/log.ts:1 TS2322: Type 'string' is not assignable to type 'number'.",
       ]);
     });
+
+    for (const checker of casesToTest({usual: typeCheckers().slice(0, 1), full: typeCheckers()})) {
+      it(`follow Node.js 26, under ${path.basename(checker.program)}`, async () => {
+        const newer = fs.mkdtempSync(path.join(folder, 'newer-'));
+        fs.writeFileSync(path.join(newer, 'log.ts'), [
+          'const all: (number | RegExp)[] = Iterator.concat([1], [/(?i:a)/]).toArray();',
+          'JSON.stringify(new Map().getOrInsert(all, JSON.rawJSON("1")));',
+          'Iterator.concat("a string is refused");',
+          'Math.sumPrecise([1]);',
+          'let first = [1][0]; first = undefined;',
+        ].join('\n'));
+        const errors = await checkTypes({folder: newer, name: 'skeleton'}, ['log.ts'], [checker]);
+        expect(errors.map(({line}) => line)).to.deep.equal([3, 4, 5]);
+      });
+    }
 
     it('are not taken for none where a checker refuses the settings', async () => {
       const says = 'error TS6059: File is not under rootDir.';

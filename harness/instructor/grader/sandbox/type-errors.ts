@@ -9,7 +9,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {
-  asPattern, FORMER_OPTIONS, REFUSED_PROJECT, STUDENT_OPTIONS,
+  asPattern, BUILT_IN_TYPES, REFUSED_PROJECT, STUDENT_OPTIONS,
 } from '../../../scenario/type-check';
 import {LAB_FILES} from '../../../submission/file-rule';
 import {courseSkeleton} from '../../handout/course-skeleton';
@@ -55,18 +55,11 @@ interface Checked {
 }
 
 async function check(stage: Stage, name: string): Promise<Checked> {
-  const checked = await checkWith(stage, name, STUDENT_OPTIONS);
-  if (checked.ending !== undefined || checked.errors.length === 0) return checked;
-  const former = await checkWith(stage, name, FORMER_OPTIONS);
-  return former.errors.length < checked.errors.length ? former : checked;
-}
-
-async function checkWith(stage: Stage, name: string, options: object): Promise<Checked> {
   const {packages: {checker}, checkerProgram, node} = stage.equipment;
   const folder = path.join(stage.folder, 'project');
   fs.mkdirSync(folder, {recursive: true});
   const project = {outside: folder, inside: '/kit/project'};
-  writeProject(stage, folder, options);
+  writeProject(stage, folder);
   const words = ['-p', stage.inside(project.outside, project.inside, ''), '--pretty', 'false'];
   const programFolder = {outside: checkerProgram, inside: '/tsc'};
   const {child, gone, stderr} = stage.start({
@@ -93,11 +86,11 @@ async function checkWith(stage: Stage, name: string, options: object): Promise<C
   return ending === undefined ? {errors} : {errors, ending, stderr: await stderr};
 }
 
-function writeProject(stage: Stage, folder: string, options: object): void {
+function writeProject(stage: Stage, folder: string): void {
   const {confinement, packages: {checker}} = stage.equipment;
   const missing = path.join(folder, MISSING);
   declareMissingFiles(stage, missing);
-  const open = projectOf(stage, options);
+  const open = projectOf(stage);
   const folders = {stage: stage.folder, skeleton: stage.subject.folder, checker, missing};
   const project = confinement.mounts ? open : closeProject(open, folders);
   fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(project));
@@ -119,7 +112,7 @@ function endingBy(code: number | null): string {
     : `${NOT_STARTED} (exit code ${code})`;
 }
 
-function projectOf(stage: Stage, options: object): Project {
+function projectOf(stage: Stage): Project {
   const {packages: {checker}} = stage.equipment;
   const ofKit = (name: string): string => stage.inside(checker, '/kit', name);
   const skeleton = stage.pathOf(path.join(stage.subject.folder, '*.ts'));
@@ -131,13 +124,14 @@ function projectOf(stage: Stage, options: object): Project {
   return {
     extends: ofKit('tsconfig.json'),
     compilerOptions: {
-      ...options,
+      ...STUDENT_OPTIONS,
       // Windows has a root for each drive.
       rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
       paths: {'#solution/*': [skeleton, missing], '#raft': [ofKit('harness/raft/index.ts')]},
     },
     // As at home, a file of the student's own is checked only if a lab's file imports it.
-    ...files.length === 0 ? {include: [asPattern(skeleton)]} : {files, include: []},
+    files: [ofKit(BUILT_IN_TYPES), ...files],
+    include: files.length === 0 ? [asPattern(skeleton)] : [],
   };
 }
 

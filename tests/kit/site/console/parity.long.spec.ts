@@ -23,8 +23,8 @@ const CASES: readonly (readonly [string, Texts, string])[] = [
   }, '2 type errors'],
   ['a syntax error in an earlier lab\'s tests, which are not checked',
     {'tests/log.test.ts': 'let a = ;', 'terms.ts': WRONG_TYPE}, '\n1 type error'],
-  ['code that only the former options accept', {
-    'terms.ts': `let first = [1][0]; first = undefined; ${WRONG_TYPE}`,
+  ['the language of Node.js 26', {
+    'terms.ts': `Iterator.concat([/(?i:a)b/], ['b']); ${WRONG_TYPE}`,
   }, '1 type error'],
   ['the modules that the Handout allows', {
     'terms.ts': `import check from 'node:assert'; import {EventEmitter} from 'node:events';

@@ -1,0 +1,18 @@
+/**
+ * Declares the built-ins of the language that Node.js 26 has and TypeScript 6 does not know.
+ *
+ * Read next: scenario/type-check.ts.
+ */
+
+interface IteratorConstructor {
+  /** Returns an iterator over the items of all the iterables, in order. */
+  concat<Items extends readonly unknown[]>(
+    ...iterables: {readonly [Place in keyof Items]: Iterable<Items[Place]> & object}
+  ): IteratorObject<Items[number], undefined, unknown>;
+}
+
+interface JSON {
+  /** Returns an object that `JSON.stringify` writes as exactly this text. */
+  rawJSON(text: string): {readonly rawJSON: string};
+  isRawJSON(value: unknown): value is {readonly rawJSON: string};
+}
