@@ -41,11 +41,14 @@ const CHANGED_STORIES: ReadonlySet<string> = new Set([
 
 const BEFORE_VERSION_0_10 = /^0\.\d\./;
 
-/** Before version 0.10.0, the stories were shorter, and a stream could have a key __proto__. */
+/** Before version 0.10.0, these stories were shorter. */
 const CHANGED_IN_0_10: ReadonlySet<string> =
-  new Set(['6-read-old-answer', '6-read-two-minorities', '2-random-streams']);
+  new Set(['6-read-old-answer', '6-read-two-minorities']);
 
 const BEFORE_VERSION_0_11 = /^0\.(?:\d|10)\./;
+
+/** Before version 0.13.0, fast-check 4 drew other JSON from the same seed. */
+const BEFORE_VERSION_0_13 = /^0\.(?:\d|1[0-2])\./;
 
 export interface Token {
   readonly lab: number;
@@ -68,6 +71,7 @@ export function replaysExactly(
   if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
   if (CHANGED_IN_0_10.has(`${lab}-${name}`) && BEFORE_VERSION_0_10.test(version)) return false;
   if (lab === 7 && name === 'varied-snapshots' && BEFORE_VERSION_0_11.test(version)) return false;
+  if (lab === 2 && name === 'random-streams' && BEFORE_VERSION_0_13.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }
