@@ -103,6 +103,19 @@ const NAMED = [
   },
 ];
 
+const UNSEEDED_PROPERTIES = [
+  'CallExpression[callee.object.name="fc"][callee.property.name="assert"][arguments.length=1]',
+  'CallExpression[callee.property.name="assert"] > ' +
+    'ObjectExpression[parent.callee.object.name="fc"]:not(:has(Property[key.name="seed"]))',
+].map(selector => ({selector, message: 'Give it a seed: a run must be repeatable.'}));
+
+/** Oxlint accepts a promise after `void` or with a `catch`, but such a property fails no test. */
+const UNAWAITED_PROPERTIES = ['callee', 'callee.object.callee'].map(callee => ({
+  selector: ':matches(ExpressionStatement, UnaryExpression) > ' +
+    `CallExpression[${callee}.object.name="fc"][${callee}.property.name="assert"]`,
+  message: 'Await it: otherwise the test passes even if the property fails.',
+}));
+
 /** These imitate submissions, so they are written in other people's styles. */
 const SUBMISSIONS = ['tests/*/variants/**', 'tests/kit/alternatives/*/**'];
 const LAB_TESTS = 'tests/[0-9]*/**';
@@ -205,12 +218,7 @@ const BLOCKS = [
     rules: {
       // `expect(x).to.be.empty` is a statement that asserts.
       '@typescript-eslint/no-unused-expressions': 'off',
-      'no-restricted-syntax': ['error', ...[
-        'CallExpression[callee.object.name="fc"][callee.property.name="assert"]' +
-          '[arguments.length=1]',
-        'CallExpression[callee.property.name="assert"] > ' +
-          'ObjectExpression[parent.callee.object.name="fc"]:not(:has(Property[key.name="seed"]))',
-      ].map(selector => ({selector, message: 'Give it a seed: a run must be repeatable.'}))],
+      'no-restricted-syntax': ['error', ...UNSEEDED_PROPERTIES, ...UNAWAITED_PROPERTIES],
     },
   },
 ];

@@ -47,8 +47,10 @@ const CHANGED_IN_0_10: ReadonlySet<string> =
 
 const BEFORE_VERSION_0_11 = /^0\.(?:\d|10)\./;
 
-/** Before version 0.13.0, fast-check 4 drew other JSON from the same seed. */
 const BEFORE_VERSION_0_13 = /^0\.(?:\d|1[0-2])\./;
+
+/** Before version 0.13.0, fast-check drew other messages from the same seed. */
+const CHANGED_IN_0_13: ReadonlySet<string> = new Set(['2-random-streams', '2-more-streams']);
 
 export interface Token {
   readonly lab: number;
@@ -71,7 +73,7 @@ export function replaysExactly(
   if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
   if (CHANGED_IN_0_10.has(`${lab}-${name}`) && BEFORE_VERSION_0_10.test(version)) return false;
   if (lab === 7 && name === 'varied-snapshots' && BEFORE_VERSION_0_11.test(version)) return false;
-  if (lab === 2 && name === 'random-streams' && BEFORE_VERSION_0_13.test(version)) return false;
+  if (CHANGED_IN_0_13.has(`${lab}-${name}`) && BEFORE_VERSION_0_13.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }

@@ -223,6 +223,19 @@ describe('ESLint', () => {
     }
   });
 
+  it('refuses a property that nobody awaits, in every folder of tests', async () => {
+    const call = 'fc.assert(law, {seed: 1})';
+    const refused = [call, `void ${call}`, `${call}.catch(note)`, `void ${call}.catch(note)`];
+    const accepted = [`await ${call}`, `return ${call}`, `await ${call}.catch(note)`];
+    for (const folder of ['warm-up', '1-log', '20-new', 'hidden/2-network', 'kit/new']) {
+      for (const code of [...refused, ...accepted]) {
+        const text = `${HEAD}it('holds', async () => { ${code}; });`;
+        expect(await brokenRules(text, `tests/${folder}/a.spec.ts`), `${folder}: ${code}`)
+          .to.deep.equal(refused.includes(code) ? ['no-restricted-syntax'] : []);
+      }
+    }
+  });
+
   it('lets a comment in an old file open with any word', async () => {
     const [oldFile = ''] = readOldFiles();
     expect(await brokenRules(`${HEAD}// What it says.`, oldFile)).to.deep.equal([]);

@@ -210,6 +210,7 @@ describe('the build', () => {
     expect(exactVersions(6, 'read-old-answer')).to.deep.equal(since10);
     expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(since10);
     expect(exactVersions(2, 'random-streams')).to.deep.equal([kitVersion()]);
+    expect(exactVersions(2, 'more-streams')).to.deep.equal([kitVersion()]);
     expect(exactVersions(7, 'varied-snapshots')).to.deep.equal(since11);
     expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
