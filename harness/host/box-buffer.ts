@@ -8,10 +8,11 @@
  * Outside a box, `Buffer` works as usual.
  * Read next: module-loader.ts, which calls this.
  */
+import {refuse} from './refusals';
 import {rejections} from './rejections';
 import {Buffer} from './surroundings';
 
-/** Node.js 22 pools buffers below this size. Later versions pool larger ones too. */
+/** Node.js pools larger buffers too, but another size here would move grades. */
 const POOLED_BELOW = 4096;
 /** The pool aligns its buffers to this, so a Float64Array can start where one does. */
 const MARGIN = 8;
@@ -30,6 +31,15 @@ export function prepareBuffer(): void {
   // Bytes that an earlier buffer has left behind would differ from run to run.
   changeInBoxes('allocUnsafe', made => place(made.fill(0)));
   changeInBoxes('allocUnsafeSlow', made => made.fill(0));
+  refuseInBoxes('stringLength');
+}
+
+function refuseInBoxes(name: string): void {
+  const real: unknown = Reflect.get(Buffer, name);
+  Object.defineProperty(Buffer, name, {
+    enumerable: false,
+    get: () => (rejections.running === undefined ? real : (): never => refuse(`Buffer.${name}`)),
+  });
 }
 
 function changeInBoxes(name: string, change: (made: Buffer, values: unknown[]) => Buffer): void {

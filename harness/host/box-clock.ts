@@ -47,10 +47,14 @@ export class TimerStorm extends Error {
 /** What setTimeout and its like return, as in Node. */
 class BoxTimer {
   #refed = true;
+  readonly #clock: BoxClock;
+  readonly #timer: Timer;
   readonly #refresh: () => void;
   readonly #id: () => number;
 
-  constructor(refresh: () => void, id: () => number) {
+  constructor(clock: BoxClock, timer: Timer, refresh: () => void, id: () => number) {
+    this.#clock = clock;
+    this.#timer = timer;
     this.#refresh = refresh;
     this.#id = id;
   }
@@ -72,6 +76,23 @@ class BoxTimer {
   refresh(): this {
     this.#refresh();
     return this;
+  }
+
+  close(): this {
+    this.#clock.clear(this);
+    return this;
+  }
+
+  get _onTimeout(): Callback {
+    return this.#timer.callback;
+  }
+
+  get _onImmediate(): Callback {
+    return this.#timer.callback;
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 
   [Symbol.toPrimitive](): number {
@@ -204,7 +225,7 @@ export class BoxClock {
       this.tickers.noteSet(timer);
       this.schedule(timer);
     };
-    const handle: BoxTimer = new BoxTimer(refresh, () => {
+    const handle: BoxTimer = new BoxTimer(this, timer, refresh, () => {
       this.numbered.set(number, handle);
       return number;
     });

@@ -9,6 +9,7 @@
  * Read next: module-loader.ts; guests/student-tests/test-collector.ts, for the names it replaces.
  */
 import {PARAMETERS} from './environment';
+import {completeTimers} from './sinon-timers';
 import {fileSystem, kitModules, path, root, scripts} from './surroundings';
 
 /** One file with all that sinon needs. */
@@ -49,7 +50,7 @@ function makeSinon(environment: readonly unknown[]): object {
     /^global(This)?$/.test(name) ? globals : Reflect.get(globals, name) as unknown);
   const module = {exports: {}};
   compiledSinon()(...values, module, module.exports, noModule);
-  return module.exports;
+  return completeTimers(module.exports);
 }
 
 /** Compiled once for all boxes. */

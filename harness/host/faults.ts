@@ -132,7 +132,7 @@ function sentence(error: NamedError, kind: FaultKind): string {
   switch (kind) {
     case 'rejection': return `left a promise rejected with ${said}`;
     case 'throw': return `threw ${said}`;
-    case 'import': return message.replace(/^a server may not use (`\w+`): /, 'uses $1 — ');
+    case 'import': return message.replace(/^a server may not use (`[^`]+`): /, 'uses $1 — ');
     default: return message;
   }
 }

@@ -16,3 +16,10 @@ interface JSON {
   rawJSON(text: string): {readonly rawJSON: string};
   isRawJSON(value: unknown): value is {readonly rawJSON: string};
 }
+
+/** `Buffer` inherits these from `Uint8Array`. */
+interface BufferConstructor {
+  readonly BYTES_PER_ELEMENT: number;
+  fromBase64: Uint8ArrayConstructor['fromBase64'];
+  fromHex: Uint8ArrayConstructor['fromHex'];
+}

@@ -12,7 +12,7 @@
  */
 import type {SourceMapMappings} from '@jridgewell/sourcemap-codec';
 import type {Node, Program} from 'acorn';
-import {insteadOf} from './environment';
+import {insteadOf} from './refusals';
 import {Buffer, scripts} from './surroundings';
 
 export interface Refused {

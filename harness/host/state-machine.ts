@@ -34,8 +34,11 @@ export function environmentWithoutChance(environment: readonly unknown[]): reado
     replace(name, () => refuse(name));
   }
   replace('Math', own => Object.create(own, {random: {value: refuse('Math.random')}}) as object);
-  replace('crypto', () => ({randomUUID: refuse('crypto.randomUUID')}));
-  replace('performance', () => ({now: refuse('performance.now')}));
+  replace('crypto', own =>
+    Object.create(own, {randomUUID: {value: refuse('crypto.randomUUID')}}) as object);
+  replace('performance', own => Object.create(own, {
+    now: {value: refuse('performance.now')}, timeOrigin: {get: refuse('performance.timeOrigin')},
+  }) as object);
   replace('Date', own => dateOf(own as DateConstructor));
   return values;
 }

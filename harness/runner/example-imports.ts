@@ -11,6 +11,7 @@ import {builtin} from '../host/box-builtins';
 import {SINON} from '../host/box-packages';
 import {refuseMisspelledImport} from '../host/import-advice';
 import {patchRequire} from '../host/loader-patches.js';
+import {completeTimers} from '../host/sinon-timers';
 import type {Subject} from '../scenario/subject';
 import {isLabExample} from './lab-examples';
 import {findSolutionFile} from './solution-imports';
@@ -37,9 +38,10 @@ export class ExampleImports {
     const load = this.load.bind(this);
     const isTested = this.isTested.bind(this);
     patchRequire(requireByNode => function require(request) {
-      // Sinon's build in one file loads much faster than its hundred files.
-      if (request === 'sinon' && isLabExample(this.filename)) {
-        return requireByNode.call(this, SINON);
+      if (request === 'sinon') {
+        // Sinon's build in one file loads much faster than its hundred files.
+        const name = isLabExample(this.filename) ? SINON : request;
+        return completeTimers(requireByNode.call(this, name) as object);
       }
       if (TIMER_PROMISES.test(request) && isTested(this.filename)) {
         return builtin('timers/promises', GLOBAL_CLOCK);

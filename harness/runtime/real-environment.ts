@@ -10,7 +10,7 @@ import {environmentOf, PARAMETERS} from '../host/environment';
 
 const REAL: Readonly<Record<string, unknown>> = {
   setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate,
-  queueMicrotask, Date, performance, Math, crypto,
+  queueMicrotask, Date, Math,
 };
 
 /** A clock for `timers/promises`, which waits on whatever clock it is given. */
@@ -43,5 +43,8 @@ export function realEnvironment(log: (line: string) => void): RealEnvironment {
     values[PARAMETERS.indexOf(name)] = value;
     own[name] = value;
   }
+  Object.assign(own['performance'] as object,
+    {now: () => performance.now(), timeOrigin: performance.timeOrigin});
+  Object.assign(own['crypto'] as object, {randomUUID: () => crypto.randomUUID()});
   return {values, clock};
 }

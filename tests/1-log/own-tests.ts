@@ -39,7 +39,8 @@ const DEEP_EQUAL_HINT =
   'Did you mean to.deep.equal? to.equal passes only if both sides are the very same object.';
 /** Rules that an import breaks. */
 const IMPORTS: readonly RuleId[] = ['imports-what-it-may', 'files-are-there'];
-const MAY_IMPORT = 'it may import mocha, chai, sinon, #raft, #testing and #solution/log';
+const MAY_IMPORT = 'it may import mocha, chai, sinon, #raft, #testing, #solution/log, ' +
+  'node:events, node:assert, node:util, node:buffer and node:timers/promises';
 
 /**
  * Runs the tests on every correct log, and returns a note if one is inside another.
@@ -192,7 +193,9 @@ function refusedCorrect(name: string, failed: FailedTest, run: StudentTestsRun):
 
 function stoppedOn(name: string, {parts}: LabFailure): LabFailure {
   const [said, rule] = halvesOf(parts.claim);
-  const isImport = parts.rule !== undefined && IMPORTS.includes(parts.rule);
+  // A refused global breaks the same rule as an import, but it has advice of its own.
+  const isImport = parts.rule !== undefined && IMPORTS.includes(parts.rule) &&
+    !/ uses `/.test(said);
   return new LabFailure({
     ...parts, code: [],
     claim: `${said} — ${isImport ? MAY_IMPORT : rule}`

@@ -1,7 +1,8 @@
 /**
  * Describes a submission that uses a feature which the grader's runtime lacks.
  *
- * Read next: grader/engine/gap-watch.ts, which notices it; slip-codes.ts.
+ * Only journals of kits before 0.13.0 hold such a slip.
+ * Read next: slip-codes.ts.
  */
 
 const ADVICE = 'Grade it with the newest Node.js';
@@ -22,7 +23,7 @@ export function describeOtherNode({feature, runtime, nodeVersion}: OtherNodeCode
     `${ADVICE} ${nodeVersion}${place}`;
 }
 
-/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
+/** Says whether the reason why a submission has no grade is such a feature. */
 export function asksForOtherNode(slip: string): boolean {
   return slip.includes(ADVICE);
 }
