@@ -11,10 +11,12 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {BROWSER_PROJECT, checkProject, lintWithTypes, SCRIPTS_PROJECT} from './lint/checks';
+import {
+  BROWSER_PROJECT, BUNDLES_PROJECT, checkProject, lintWithTypes, SCRIPTS_PROJECT,
+} from './lint/checks';
 
 const PAGE_PROJECT = 'harness/site/page/tsconfig.json';
-const PROJECTS = [SCRIPTS_PROJECT, BROWSER_PROJECT, PAGE_PROJECT];
+const PROJECTS = [SCRIPTS_PROJECT, BROWSER_PROJECT, PAGE_PROJECT, BUNDLES_PROJECT];
 const SETTINGS = [...PROJECTS, '.gitignore', '.oxlintrc.json', 'package.json', 'tsconfig.json'];
 
 const FOLDERS = [
@@ -22,6 +24,9 @@ const FOLDERS = [
   'labs/20-new', 'reference', 'skeleton', 'tests/20-new', 'tests/kit/new', 'tests/kit/new/fixtures',
 ];
 const WITH_DECLARATIONS = 'harness/new/declared.js';
+const IN_WORKER = 'harness/guests/newer.ts';
+const ONLY_FOR_TYPES = 'harness/new/of-types.ts';
+const NEWER = 'new Set().union(new Set());';
 const OLD_SCRIPT = 'harness/host/folders.js';
 const FILES = [
   ...FOLDERS.flatMap(folder => ['js', 'cjs', 'mjs', 'ts', 'cts', 'mts']
@@ -75,6 +80,9 @@ describe('a fault that is planted in a new file', () => {
     }
     write(WITH_DECLARATIONS.replace('.js', '.d.ts'), 'export {};');
     write('.ci/reads.js', 'require(\'node:fs\').promises.readFile(\'a\');\nclose();');
+    write(IN_WORKER, `import type {} from '../new/of-types';\n${NEWER}`);
+    write(ONLY_FOR_TYPES, `export {};\n${NEWER}`);
+    write('.ci/newer.js', `\n${NEWER}`);
     const outputs = [await lintWithTypes(kit)];
     for (const project of PROJECTS) outputs.push(await checkProject(project, kit));
     complaints = outputs.join('\n').replaceAll('\\', '/').split('\n');
@@ -87,6 +95,12 @@ describe('a fault that is planted in a new file', () => {
       expect(refused).to.deep.equal(foundIn);
     });
   }
+
+  it('is a built-in after ES2024 only in code that a browser loads', () => {
+    expect(complaintsAt(IN_WORKER, 2)).to.include('union');
+    expect([complaintsAt(ONLY_FOR_TYPES, 2), complaintsAt('.ci/newer.js', 2)])
+      .to.deep.equal(['', '']);
+  });
 
   it('is judged by the types and globals of Node.js, outside a page', () => {
     expect(complaintsAt('.ci/reads.js', 1)).to.include('no-floating-promises');

@@ -11,6 +11,8 @@ import {packageFolder} from '../../../../harness/host/folders.js';
 import {INLINE_LITTLE} from '../../../../harness/host/inline-little';
 import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
+import {withLoadedFiles} from '../../../../harness/parts/imports';
+import {isKitFile} from '../../../../harness/parts/kit-files';
 import {readCacheFile, writeCacheFile} from '../../../../harness/system/cache-file.js';
 import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
@@ -35,8 +37,11 @@ export const SCRIPTS_PROJECT = 'jsconfig.json';
 /** This has JavaScript for browsers. It has no null checks, because the kit writes their pages. */
 export const BROWSER_PROJECT = 'tests/kit/house/lint/tsconfig.browser.json';
 
+/** This has the other code that browsers load. Older ones lack the built-ins after ES2024. */
+export const BUNDLES_PROJECT = 'tests/kit/house/lint/tsconfig.bundles.json';
+
 export const PROJECTS: readonly KitPath[] =
-  [...CHECKED_PROJECTS, BROWSER_PROJECT, 'tsconfig.reference.json'];
+  [...CHECKED_PROJECTS, BROWSER_PROJECT, BUNDLES_PROJECT, 'tsconfig.reference.json'];
 
 export const KNIP_CONFIG = 'tests/kit/house/lint/knip.config.js';
 const KNIP_SUPPRESSIONS = 'tests/kit/house/lint/knip-suppressions.json';
@@ -56,7 +61,9 @@ export const WHOLE_KIT: readonly string[] = ['.'];
 
 /** Stops at the first project with errors, because the next would repeat most of them. */
 export async function checkProjects(): Promise<string> {
-  for (const project of [...CHECKED_PROJECTS, ...PAGE_PROJECTS, SCRIPTS_PROJECT, BROWSER_PROJECT]) {
+  const projects =
+    [...CHECKED_PROJECTS, ...PAGE_PROJECTS, BUNDLES_PROJECT, SCRIPTS_PROJECT, BROWSER_PROJECT];
+  for (const project of projects) {
     const errors = await checkProject(project);
     if (errors !== '') return errors;
   }
@@ -73,11 +80,31 @@ export async function checkProject(project: KitPath, kit = root): Promise<string
   const oldFiles = readOldFiles();
   // The further lines of an error are indented.
   const errors = output.split(/\r?\n(?=\S)/);
-  return errors.filter(error => !isExcused(error, project, oldFiles)).join('\n');
+  const unexcused = errors.filter(error => !isExcused(error, project, oldFiles));
+  if (output === '' || ![...PAGE_PROJECTS, BUNDLES_PROJECT].includes(project)) {
+    return unexcused.join('\n');
+  }
+  // An import of types also brings files that only Node.js runs. The first project checks those.
+  const loaded = listLoadedFiles(project, kit);
+  return unexcused.filter(error => fileOf(error) === '' || loaded.has(fileOf(error))).join('\n');
+}
+
+/** Lists the files that a project names, with all that they load when they run. */
+function listLoadedFiles(project: KitPath, kit: string): ReadonlySet<KitPath> {
+  const {include} =
+    JSON.parse(fs.readFileSync(path.join(kit, project), 'utf8')) as {include: readonly string[]};
+  const patterns = include.map(pattern => path.posix.join(path.posix.dirname(project), pattern))
+    .flatMap(pattern => [pattern, `${pattern}/**`]);
+  const named = fs.globSync(patterns, {cwd: kit}).map(file => file.replaceAll(path.sep, '/'));
+  return new Set([...named, ...withLoadedFiles(named.filter(isKitFile))]);
+}
+
+function fileOf(error: string): KitPath {
+  return /^(.+?)\(\d+,\d+\): /.exec(error)?.[1] ?? '';
 }
 
 function isExcused(error: string, project: KitPath, oldFiles: ReadonlySet<KitPath>): boolean {
-  const file = /^(.+?)\(\d+,\d+\): /.exec(error)?.[1] ?? '';
+  const file = fileOf(error);
   if (/\.[cm]?js$/.test(file)) return oldFiles.has(file) || file.includes('/fixtures/');
   // Imported TypeScript relies on null checks, and the first project has checked it with them.
   if (project === BROWSER_PROJECT) return file.endsWith('.ts');
