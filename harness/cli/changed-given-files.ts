@@ -10,7 +10,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
 import {isCourseCopy} from '../scenario/course';
+import {listFilesDeep} from '../system/folder-entries';
 import {decodeSavedText} from '../system/saved-text';
+import {FILE_MANAGER_FILES} from '../system/source-names';
 import {gitId} from './finish-update.js';
 
 export const RECORD_FILE = '.release.json';
@@ -50,7 +52,8 @@ const WHOLE_FIELDS = ['name', 'type', 'bin', 'exports', 'imports', 'mocha', 'nyc
 export function describeChangedGivenFiles(
   copy: string, {isInCourse = isCourseCopy()} = {},
 ): readonly string[] {
-  const {ids, packageText = ''} = readRelease(copy);
+  const {ids, packageText = ''} = readRelease(copy, file =>
+    AFFECTS_TESTS.test(file) && !PAGE_OR_PICTURE.test(file));
   const fields = findChangedFields(copy, packageText);
   const changed = [...ids.keys()].filter(file =>
     file === 'package.json' && fields ? fields.length > 0 : !isAsReleased(copy, file, ids));
@@ -77,13 +80,22 @@ export function describeChangedGivenFiles(
   ];
 }
 
-function readRelease(copy: string): Release {
+/** Whether a folder has just the released files, unchanged. It is false without a record. */
+export function isFolderAsReleased(copy: string, folder: string): boolean {
+  const {ids} = readRelease(copy, file => file.startsWith(`${folder}/`));
+  if (ids.size === 0 || !ids.keys().every(file => isAsReleased(copy, file, ids))) return false;
+  return listFilesDeep(path.join(copy, folder))
+    .filter(name => !FILE_MANAGER_FILES.includes(path.basename(name)))
+    .every(name => ids.has(`${folder}/${name.replaceAll(path.sep, '/')}`));
+}
+
+function readRelease(copy: string, isWanted: (file: string) => boolean): Release {
   try {
     const record = JSON.parse(fs.readFileSync(path.join(copy, RECORD_FILE), 'utf8')) as
       Record<'ids' | 'originals', Record<string, string>> & Pick<Release, 'packageText'>;
     // The record keeps the original of a file if the instructor has edited it in the copy.
-    const ids = Object.entries(record.ids).filter(([file]) => AFFECTS_TESTS.test(file) &&
-      !PAGE_OR_PICTURE.test(file) && !Object.hasOwn(record.originals, file));
+    const ids = Object.entries(record.ids)
+      .filter(([file]) => isWanted(file) && !Object.hasOwn(record.originals, file));
     return {ids: new Map(ids), packageText: record.packageText};
   } catch {
     // A missing or damaged record must not keep anybody from testing or handing in.

@@ -1,6 +1,13 @@
 #!/usr/bin/env node
 /** The program `flotilla`. It finishes an update and makes TypeScript run; the rest is main.ts. */
 'use strict';
+// With "type": "module" in package.json, Node.js reads this file as an ES module.
+if (typeof require === 'undefined') {
+  const WRONG_USE = 2;
+  process.stderr.write('flotilla: take "type": "module" out of package.json, because the kit ' +
+    'cannot run with it. To run a file of yours: npx flotilla run FILE\n');
+  process.exit(WRONG_USE);
+}
 require('../host/node-version.js').refuseOldNode();
 // Linux drops a signal to a container's first process unless that process has a handler.
 if (process.pid === 1) require('../system/exit-on-signals.js').exitOnSignals();

@@ -1,8 +1,8 @@
 /**
  * The settings of `npx mocha` that depend on its command line. `.mocharc.js` calls this file.
  *
- * Promises: without a file or folder, mocha gets all labs and the student's own tests. A test
- * explorer lists the same files. With one, it gets no others.
+ * Promises: with a file or folder, mocha gets no others. Without one, it gets the student's own
+ * tests and all labs, except electives that she has not begun. A test explorer lists those too.
  * Read next: mocha-flags.ts; mocha-setup.ts, which runs in mocha.
  */
 import fs from 'node:fs';
@@ -12,18 +12,23 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {isLabExample, listLabExamples} from '../runner/lab-examples';
 import {hideSlowNotices, protectLastRun} from '../runner/mocha-run';
 import {NOT_TEST_FOLDERS} from '../runner/spec-choice';
+import {copySettings} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
-import {allLabs, folderOf, warmUp} from '../scenario/labs';
+import {allLabs, folderOf, usualLabs, warmUp} from '../scenario/labs';
+import type {Lab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {listFilesDeep} from '../system/folder-entries';
 import {isFolder} from '../system/held-files.js';
 import {PROGRAM_ENDINGS} from '../system/source-names';
 import {WrongUse} from '../system/wrong-use';
+import {isFolderAsReleased} from './changed-given-files';
 import {endIfWrongUse, passOnRequest, readMochaFlags} from './mocha-flags';
 import type {MochaFlags} from './mocha-flags';
 import {seedsAsked} from './options';
 
 const NOT_TESTS = `**/{${NOT_TEST_FOLDERS.join(',')}}/**`;
+/** A test explorer reads the settings from a program of its own. */
+const MOCHA_PROGRAM = /^_?mocha(\.js)?$/;
 
 interface FixedSettings {
   /** These paths start at the kit's folder. */
@@ -82,8 +87,33 @@ function settingsFor(parsed: ParsedOptions): object {
   };
 }
 
-function usualSpecs(subjectFolder: string, {program, id, step}: MochaFlags): readonly string[] {
+/** Says which labs it leaves out. */
+function chooseLabs({subject, program, id}: MochaFlags): readonly Lab[] {
   const labs = [warmUp, ...allLabs()].filter(lab => program === undefined || lab.isFromScratch);
+  const isMocha = MOCHA_PROGRAM.test(path.basename(process.argv[1] ?? ''));
+  // These options may ask for an elective's tests, or for other files than the skeleton's.
+  if (!isMocha || (subject ?? program ?? id) !== undefined) return labs;
+  const leftOut = allLabs().filter(isUntouchedElective);
+  const names = leftOut.map(folderOf);
+  if (names.length > 0) {
+    fs.writeSync(process.stderr.fd, 'Left out the electives that you have not begun: ' +
+      `${names.join(', ')}. To run one: npx mocha tests/${names[0]}\n`);
+  }
+  return labs.filter(lab => !leftOut.includes(lab));
+}
+
+/** The kit's own clone has no record of a release, so it has no such lab. */
+function isUntouchedElective(lab: Lab): boolean {
+  if (usualLabs().includes(lab)) return false;
+  // An elective counts only where a policy gives it points.
+  const {points = 0, isWithoutPolicy = false} = copySettings().course?.[lab.number] ?? {};
+  if (points > 0 && !isWithoutPolicy) return false;
+  return isFolderAsReleased(root, `skeleton/${lab.elective}`);
+}
+
+function usualSpecs(subjectFolder: string, flags: MochaFlags): readonly string[] {
+  const {program, id, step} = flags;
+  const labs = chooseLabs(flags);
   const ofLabs = labs.map(folderOf)
     .flatMap(name => [path.join(root, 'tests', name), path.join(root, CARRIED_TESTS, name)])
     .filter(folder => hasFile(folder, /\.spec\.ts$/))

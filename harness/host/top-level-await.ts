@@ -16,6 +16,9 @@ import {scripts} from './surroundings';
 
 const PROGRAM = '$runningProgram';
 const REQUIRE = '$requireOfProgram';
+const NO_IMPORT_META = 'Files run as CommonJS here, which has no `import.meta`. For a path, ' +
+  'use `__dirname` or `__filename`. Instead of asking `import.meta.main`, put the code into a ' +
+  'file that no other imports.';
 
 /** The code of `asProgram` returns this function when its module is evaluated. */
 export type ProgramBody = (program: RunningProgram) => Promise<void>;
@@ -132,6 +135,7 @@ function findWaits(code: string, file: string): Waits {
     program = parse(code, {
       ecmaVersion: 'latest', sourceType: 'script', locations: true,
       allowAwaitOutsideFunction: true, allowReturnOutsideFunction: true,
+      allowImportExportEverywhere: true,
     });
   } catch (error) {
     refuseSyntax(code, file, lineAt((error as {readonly loc: Position}).loc));
@@ -144,10 +148,16 @@ function findWaits(code: string, file: string): Waits {
   if (misread !== undefined) {
     throw withPlace(new SyntaxError('await is only valid in async functions'), file, misread.line);
   }
+  const [meta] = withLines(all.filter(isImportMeta));
+  if (meta !== undefined) throw withPlace(new SyntaxError(NO_IMPORT_META), file, meta.line);
   const awaits = nodesIn(program, node => !isFunction(node)).filter(node =>
     node.type === 'AwaitExpression' || node.type === 'ForOfStatement' && node.await);
   const imports = all.filter(node => node.type === 'ImportExpression');
   return {awaits: withLines(awaits), imports: withLines(imports)};
+}
+
+function isImportMeta(node: AnyNode): boolean {
+  return node.type === 'MetaProperty' && node.meta.name === 'import';
 }
 
 /** In a plain function, a script reads `await (x)` as a call, and `await [x]` as an index. */

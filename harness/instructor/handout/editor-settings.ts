@@ -131,12 +131,10 @@ export const EDITOR_PROJECTS: ReadonlyMap<KitPath, object> = new Map<KitPath, ob
 
 /** A copy has one file of mocha's settings, because an explorer may list the tests for each. */
 export function mochaSettings(): string {
-  return `// Settings for npx mocha and test explorers.
-require('./harness/host/register.js');
-const {mochaConfig} = require('./harness/cli/mocha-config.ts');
-
-module.exports = mochaConfig(${JSON.stringify(readJson('.mocharc.json'), null, 2)});
-`;
+  const fixed = JSON.stringify(readJson('.mocharc.json'), null, 2);
+  return readKitFile('.mocharc.js')
+    .replace(/^\/\*\*.*/, '// Settings for npx mocha and test explorers.')
+    .replace('require(\'./.mocharc.json\')', () => fixed);
 }
 
 /** Mocha for VS Code cannot list scenarios, because it does not follow a spec file's imports. */

@@ -98,6 +98,14 @@ it('finds a majority', () => expect(majority).to.equal(2));
     });
   }
 
+  for (const name of ['meta.ts', 'meta.test.ts']) {
+    it(`refuses import.meta in ${name}, and says what to use`, () => {
+      const {code, err} = runText(name, 'type Unused = 1;\nif (import.meta.main) console.log(1);');
+      expect(err).to.include('use `__dirname`').and.include(`${name}:2`);
+      expect(code).to.equal(1);
+    });
+  }
+
   it('loads with import() what an import at the top would', () => {
     const {code, out} = runText('loads.ts', `import {RaftLog} from '#solution/log';
       const load = (name: string) => import(name);

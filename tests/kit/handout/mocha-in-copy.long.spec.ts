@@ -10,6 +10,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {choose} from '../../../harness/instructor/handout/choice';
 import {copyFiles} from '../../../harness/instructor/handout/copy-files';
+import {RECORD_FILE, releaseRecord} from '../../../harness/instructor/handout/release-record';
 import {writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
@@ -52,10 +53,11 @@ function withCode(text: string, code: string): string {
 class Copy {
   folder = '';
 
-  make(): void {
+  make(choice = choose('12')): void {
     // Commas and parentheses mean something in mocha's settings.
     this.folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla, mocha (1)')));
-    writeFiles(copyFiles(choose('12')), this.folder);
+    const files = copyFiles(choice);
+    writeFiles(new Map([...files, [RECORD_FILE, releaseRecord(files, new Set())]]), this.folder);
     const packages = path.join(this.folder, 'node_modules');
     fs.symlinkSync(path.join(root, 'node_modules'), packages, 'junction');
     this.write('skeleton/tests/own.test.ts', OWN_TEST);
@@ -105,6 +107,48 @@ describe('in a copy with only lab 12', () => {
   describe('a student\'s file in a lab\'s folder', () => testFileBesideLab(copy));
   describe('mocha --watch', () => testWatch(copy));
   describe('another tool', () => testOtherTools(copy));
+});
+
+describe('in a copy with lab 1 and electives', () => {
+  const copy = new Copy();
+  before(() => {
+    copy.make({...choose('0,1,8,9'), course: {8: {points: 5, share: 0.5}}});
+    copy.reset();
+  });
+  after(() => removeFolder(copy.folder));
+
+  it('bare mocha leaves out and names those that have no points and are as given', () => {
+    const {stdout, stderr} = copy.node(MOCHA, '--dry-run', '--reporter', 'json');
+    expect(copy.foldersOf(JSON.parse(stdout) as JsonReport))
+      .to.include.members(['tests/warm-up', 'tests/1-log', 'tests/8-global-snapshots'])
+      .and.not.include('tests/0-states').and.not.include('tests/9-paxos');
+    expect(stderr).to.equal('Left out the electives that you have not begun: 0-states, 9-paxos. ' +
+      'To run one: npx mocha tests/0-states\n');
+  });
+
+  it('a test explorer lists them all', () => {
+    const {stdout, stderr} = copy.node(path.join(__dirname, 'test-explorer.js'), 'no such title');
+    expect((JSON.parse(stdout) as {labs: string[]}).labs.join()).to.include('Lab 9');
+    expect(stderr).to.equal('');
+  });
+
+  it('bare mocha runs those in which a file was changed or added', () => {
+    copy.write('skeleton/paxos/paxos.ts', `${readKitFile('skeleton/paxos/paxos.ts')}// Begun.\n`);
+    copy.write('skeleton/states/added.ts', '');
+    expect(copy.foldersOf(copy.report('--dry-run')))
+      .to.include.members(['tests/0-states', 'tests/9-paxos']);
+  });
+
+  it('"type": "module" gets one line from the launcher and from mocha', () => {
+    const text = fs.readFileSync(path.join(copy.folder, 'package.json'), 'utf8');
+    copy.write('package.json', text.replace('{', '{"type": "module",'));
+    const runs = [copy.node('harness/cli/flotilla.js', 'test'), copy.node(MOCHA)];
+    copy.write('package.json', text);
+    for (const {status, stdout, stderr} of runs) {
+      expect(stdout + stderr).to.match(/^flotilla: take "type": "module" out of package.json.*\n$/);
+      expect(status).to.equal(2);
+    }
+  });
 });
 
 function testFileBesideLab(copy: Copy): void {
@@ -272,7 +316,6 @@ function testOtherTools(copy: Copy): void {
     const {labs, stacks, count, importedFiles} = JSON.parse(stdout) as
       {labs: string[]; stacks: string[]; count: number; importedFiles: string[]};
 
-    // import() does harm only where Node.js strips types, and this must fail on any version.
     expect(importedFiles).to.deep.equal([]);
     expect(labs).to.include.members(['Warm-up', 'Lab 12a · own-election', 'mine']);
     expect(count).to.equal(1);
