@@ -30,7 +30,7 @@ const BY_SYSTEM = [
   })),
   ...['cp', 'cpSync'].map(property => ({
     object: 'fs', property,
-    message: 'Use system/copy-folder.ts: some Node.js 24 crash here on Windows.',
+    message: 'Use system/copy-folder.ts: it leaves out lock files, broken links and pipes.',
   })),
   ...['rename', 'renameSync'].map(property => ({
     object: 'fs', property,

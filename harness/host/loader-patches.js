@@ -25,7 +25,7 @@ const loader = /** @type {typeof Module & PrivateLoader} */ (Module);
 
 /**
  * Changes the file that an import leads to, such as `flotilla/…` or `#solution/…`.
- * On Node.js 22, `require.resolve` does not ask the hooks of `module.registerHooks`.
+ * A hook of `module.registerHooks` could do that too, but it slows down the loading of every file.
  * @param {(former: Resolve) => Resolve} patch
  */
 function patchResolve(patch) {

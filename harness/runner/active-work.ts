@@ -1,7 +1,7 @@
 /**
  * Lists the work that keeps this process of Node.js running.
  *
- * Node 26 runs `readFile` and `writeFile` as jobs that `getActiveResourcesInfo` leaves out.
+ * Node.js runs `readFile` and `writeFile` as jobs that `getActiveResourcesInfo` leaves out.
  * Promises: such a job is listed like any other file request, if it began after this file loaded.
  * Read next: unit-test-rejections.ts and declared-tests.ts, which wait for this work.
  */
@@ -19,19 +19,14 @@ export function listActiveWork(): readonly string[] {
 }
 
 function watchFileJobs(): void {
-  let canSkipPromises = false;
-  const hook = createHook({
-    get trackPromises(): boolean {
-      canSkipPromises = true;
-      return false;
-    },
+  createHook({
+    // Tracking would slow down every promise.
+    trackPromises: false,
     init(id: number, type: string, _trigger: number, resource: object): void {
       if (type === 'FSREQCALLBACK' && resource.constructor.name.endsWith('Job')) fileJobs.add(id);
     },
     after(id: number): void {
       fileJobs.delete(id);
     },
-  });
-  // A Node that does not read the option predates these jobs. It would slow down every promise.
-  if (canSkipPromises) hook.enable();
+  }).enable();
 }

@@ -60,7 +60,7 @@ function refuseEarlyStarts(suite: Mocha.Suite): void {
 }
 
 /**
- * Mocha's other loader retries a failed file with import(). Node.js 24 then runs it again, and
+ * Mocha's other loader retries a failed file with import(). Node.js then runs it again, and
  * advises `"type": "module"`, which would break the kit.
  */
 function requireFiles(mocha: Mocha): void {

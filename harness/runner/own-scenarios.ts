@@ -15,7 +15,7 @@ import {WrongUse} from '../system/wrong-use';
 /** What is said in the place of a lab. */
 export const MINE = 'mine';
 
-/** A stack usually keeps ten frames, and the loader of Node.js 24 fills them all. */
+/** A stack usually keeps ten frames, and the loader of Node.js fills them all. */
 const FRAMES_WHILE_LOADING = 100;
 
 const CALLS_MOCHA = /^(describe|it)\(/m;

@@ -1,7 +1,7 @@
 /**
  * Copies a folder with all that is in it.
  *
- * Hides: fs.cpSync of Node.js 24.0 to 24.13 fails on Windows if a path has letters beyond ASCII.
+ * Promises: unlike `fs.cpSync`, it leaves out editors' lock files, broken links and pipes.
  * Read next: remove-folder.js.
  */
 import fs from 'node:fs';

@@ -3,7 +3,6 @@
  *
  * Windows removes no file that another program reads, and virus scanners read all fresh files.
  * Promises: a temporary folder that cannot be removed now is no error. A later run removes it.
- * Hides: fs.rmSync of Node.js 24.0 to 24.13 fails on Windows if a path has letters beyond ASCII.
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
  * Read next: held-files.js; cli/main.ts, which removes the leftovers of former runs.
  */

@@ -61,7 +61,7 @@ export function decodeAs(encoding: Encoding, bytes: Uint8Array): string {
   return new library.TextDecoder(encoding, {ignoreBOM: true}).decode(bytes);
 }
 
-/** The `TextDecoder` of some versions of Node.js takes Windows-1252 for Latin-1, and loses a Ž. */
+/** The library also finds byte order marks. */
 function loadLibrary(): EncodingLibrary {
   return require('@exodus/bytes/encoding-lite.js') as EncodingLibrary;
 }

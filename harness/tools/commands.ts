@@ -63,10 +63,9 @@ export function addMakersCommands(program: Command): void {
     .action(lazily(() =>
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));
   program.command('versions')
-    .description('test the kit on each supported Node.js version, fetched by npm')
-    .argument('[lines...]', 'Node.js versions, such as 26 or 22.13')
-    .option('--quick',
-      'run smaller checks, and only the labs on the major version that you are running')
+    .description('test the kit on the oldest Node.js 26, with the newest npm, and under Wine')
+    .argument('[lines...]', 'test only the newest Node.js of these lines, such as 28 or 26.4')
+    .option('--quick', 'run smaller checks')
     .addHelpText('after', '\nWith npm: npm run versions -- 28')
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));

@@ -1,9 +1,6 @@
 /** Sets environment variables for a suite, and for the processes that it starts. */
 
-/**
- * Call it inside a `describe`. It changes `process.env` in place, because Node.js 24 does not pass
- * a replacement of that object on to child processes.
- */
+/** Call it inside a `describe`. */
 export function useVariables(variables: NodeJS.ProcessEnv): void {
   let former: NodeJS.ProcessEnv = {};
   before(() => {

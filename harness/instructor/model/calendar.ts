@@ -61,7 +61,7 @@ export function hoursLater(iso: string, hours: number, timeZone: string | undefi
 }
 
 export function isTimeZone(name: string): boolean {
-  // Some versions of Node.js take an offset for a time zone, which knows no summer time.
+  // `Intl` takes an offset for a time zone, which knows no summer time.
   if (!/^[A-Za-z]/.test(name)) return false;
   try {
     offsetFormat(name);

@@ -14,6 +14,7 @@ import {sandboxKey} from '../../instructor/model/sandbox-identity';
 import {run} from '../../system/run-command';
 import type {Program, Ran} from '../../system/run-command';
 import type {NodeBinary} from './versions-binaries';
+import {ATTACKS_BY_NODE} from './versions-sizes';
 import type {GradedSample, Size} from './versions-sizes';
 
 export interface Outcome {
@@ -31,10 +32,9 @@ export interface CheckOptions {
   /** What the Node.js that runs this program makes of the sample. */
   readonly expected: Promise<Sampled>;
   readonly size: Size;
-  readonly attacks: readonly string[];
 }
 
-export interface Check {
+interface Check {
   readonly title: string;
   run(options: CheckOptions): Promise<Outcome>;
 }
@@ -65,9 +65,9 @@ export const CHECKS: readonly Check[] = [
   },
   {
     title: 'attacks',
-    run: async ({node, attacks}) => allContained(await start(
+    run: async ({node}) => allContained(await start(
       node, [MOCHA, 'tests/kit/attacks/attacks.long.spec.ts'],
-      {ATTACKS: `^(${attacks.join('|')})$`})),
+      {ATTACKS: `^(${ATTACKS_BY_NODE.join('|')})$`})),
   },
   {
     title: 'watchdog',

@@ -17,8 +17,6 @@ import type {Outcome} from './versions-checks';
 import type {Size} from './versions-sizes';
 
 export const NPM_LINE = '12';
-/** Each line of npm runs on some lines of Node.js only. */
-export const NODE_LINE_OF_NPM = '26';
 
 const MINUTES_MOST = 15;
 

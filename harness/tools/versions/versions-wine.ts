@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
+import {NODE_LINE} from '../../host/node-version.js';
 import {root} from '../../host/register.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {run} from '../../system/run-command';
@@ -18,9 +19,6 @@ import {NotToBeHad} from './package-download';
 import {Binaries} from './versions-binaries';
 import type {PackagedTool} from './versions-binaries';
 import {addWindowsPackages} from './windows-packages';
-
-/** Wine 8 starts no newer one. */
-export const WINDOWS_LINE = '22';
 
 const MINUTES_MOST = 15;
 const PREFIX = path.join(buildFolder, 'wine');
@@ -50,13 +48,26 @@ export async function windowsKit(
   folder: string, tell: (what: string) => void,
 ): Promise<WindowsKit> {
   await requireWine();
-  const binaries = new Binaries([WINDOWS_LINE], path.join(buildFolder, 'node-win'), WINDOWS_NODE);
+  const binaries = new Binaries([NODE_LINE], path.join(buildFolder, 'node-win'), WINDOWS_NODE);
   const copy = path.join(folder, 'kit');
   copyKit(copy);
   const variables = shareCompiledFiles(copy);
-  const {version, program} = await binaries.get(WINDOWS_LINE, tell);
+  const {version, program: downloaded} = await binaries.get(NODE_LINE, tell);
+  const program = path.join(folder, path.basename(downloaded));
+  fs.writeFileSync(program, withoutPlaceholders(fs.readFileSync(downloaded)));
   await addWindowsPackages(copy);
   return {version, start: given => startInWine(copy, [program, ...given], variables)};
+}
+
+/**
+ * V8 reserves memory with placeholders if it finds `VirtualAlloc2`. Wine 8 has that function but no
+ * placeholders, so V8 would crash at its start. This makes it ask for a name that no library has,
+ * and it then reserves memory as on older versions of Windows.
+ */
+function withoutPlaceholders(program: Buffer): Buffer {
+  const nameAt = program.indexOf('VirtualAlloc2\0');
+  if (nameAt !== -1) program.write('VirtualAllocX', nameAt);
+  return program;
 }
 
 async function requireWine(): Promise<void> {

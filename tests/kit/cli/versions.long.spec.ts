@@ -9,7 +9,7 @@ import {gzipSync} from 'node:zlib';
 import {Binaries, PACKAGE} from '../../../harness/tools/versions/versions-binaries';
 import {allContained, judge, sameGrade} from '../../../harness/tools/versions/versions-checks';
 import type {Sampled} from '../../../harness/tools/versions/versions-checks';
-import {ATTACKS_BY_NODE, QUICK} from '../../../harness/tools/versions/versions-sizes';
+import {ATTACKS_BY_NODE} from '../../../harness/tools/versions/versions-sizes';
 import {sealFolder} from '../../../harness/system/cache-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import type {Ran} from '../../../harness/system/run-command';
@@ -78,7 +78,7 @@ describe('versions of Node.js', () => {
     folder = path.join(scratch, 'node');
   });
   beforeEach(async () => {
-    registry = new Registry(['22.13.1', '24.9.0', '24.10.0', '24.10.1', '24.11.0-rc.1']);
+    registry = new Registry(['26.13.1', '28.9.0', '28.10.0', '28.10.1', '28.11.0-rc.1']);
     await registry.open();
     told.length = 0;
   });
@@ -91,54 +91,56 @@ describe('versions of Node.js', () => {
     removeFolder(scratch);
   });
 
-  it('are the newest of their lines, and are fetched once', async function fetched() {
+  it('are at an end of their lines, and are fetched once', async function fetched() {
     // There a program is no script.
     if (isWindows) this.skip();
-    const binaries = new Binaries(['24', '22.13'], folder);
-    expect(await binaries.get('24', tell))
-      .to.deep.equal({version: '24.10.1', program: path.join(folder, '24.10.1/node')});
-    expect((await binaries.get('22.13', tell)).version).to.equal('22.13.1');
-    expect(told).to.deep.equal(['fetching Node.js 24.10.1', 'fetching Node.js 22.13.1']);
-    expect(fs.readdirSync(folder).sort()).to.deep.equal(['22.13.1', '24.10.1']);
-    expect(fs.readdirSync(path.join(folder, '24.10.1'))).to.have.members(['.checksum', 'node']);
+    const binaries = new Binaries(['28', '26.13'], folder);
+    expect(await binaries.get('28', tell))
+      .to.deep.equal({version: '28.10.1', program: path.join(folder, '28.10.1/node')});
+    expect((await binaries.get('26.13', tell)).version).to.equal('26.13.1');
+    expect(told).to.deep.equal(['fetching Node.js 28.10.1', 'fetching Node.js 26.13.1']);
+    expect(fs.readdirSync(folder).sort()).to.deep.equal(['26.13.1', '28.10.1']);
+    expect(fs.readdirSync(path.join(folder, '28.10.1'))).to.have.members(['.checksum', 'node']);
 
-    expect((await new Binaries(['24'], folder).get('24', tell)).version).to.equal('24.10.1');
+    expect((await new Binaries(['28'], folder).get('28', tell)).version).to.equal('28.10.1');
     expect(told).to.have.length(2);
 
-    fs.appendFileSync(path.join(folder, '24.10.1/node'), '# damage');
-    await binaries.get('24', tell);
-    expect(told.slice(2)).to.deep.equal(['fetching Node.js 24.10.1']);
+    fs.appendFileSync(path.join(folder, '28.10.1/node'), '# damage');
+    await binaries.get('28', tell);
+    expect(told.slice(2)).to.deep.equal(['fetching Node.js 28.10.1']);
+
+    expect((await binaries.get('28', tell, 'oldest')).version).to.equal('28.9.0');
   });
 
   it('that are nowhere are named, with the reason', async () => {
-    const error = await new Binaries(['28'], folder).get('28', tell).catch(caught => caught);
+    const error = await new Binaries(['30'], folder).get('30', tell).catch(caught => caught);
     expect(error).to.include({
-      message: `there is no ${PACKAGE}@28 in the registry`, isOffline: false,
+      message: `there is no ${PACKAGE}@30 in the registry`, isOffline: false,
     });
   });
 
   it('are taken from here if no registry answers, and missed if they are not here', async () => {
     await registry.close();
     const here = path.join(scratch, 'here');
-    for (const version of ['24.9.0', '24.10.0', '2.40.0']) {
+    for (const version of ['28.9.0', '28.10.0', '2.40.0']) {
       fs.mkdirSync(path.join(here, version), {recursive: true});
       fs.writeFileSync(path.join(here, version, 'node'), `#!/bin/sh\necho v${version}\n`, {
         mode: 0o755,
       });
       sealFolder(path.join(here, version));
     }
-    const binaries = new Binaries(['24', '26'], here);
-    if (!isWindows) expect((await binaries.get('24', tell)).version).to.equal('24.10.0');
-    const error = await binaries.get('26', tell).catch(caught => caught);
+    const binaries = new Binaries(['28', '30'], here);
+    if (!isWindows) expect((await binaries.get('28', tell)).version).to.equal('28.10.0');
+    const error = await binaries.get('30', tell).catch(caught => caught);
     expect(error).to.include({isOffline: true});
     expect(String(error)).to.match(/the registry does not answer: .*ECONNREFUSED/);
   });
 
   it('are refused in one line if the kit cannot run on them', () => {
     for (const [word, why] of [
-      ['20', /^flotilla: Node\.js 20 is too old for the kit: name 22, 24 or 26\n$/],
-      ['22.11.0', /^flotilla: Node\.js 22\.11\.0 is too old .*\n$/],
-      ['lts', /^flotilla: a line of Node\.js is a number such as 26 or 22\.13, not "lts"\n$/],
+      ['24', /^flotilla: Node\.js 24 is too old for the kit: name 26 or later\n$/],
+      ['25.11.0', /^flotilla: Node\.js 25\.11\.0 is too old .*\n$/],
+      ['lts', /^flotilla: a line of Node\.js is a number such as 26 or 26\.4, not "lts"\n$/],
     ] as const) {
       const {code, out, err} = flotilla(['versions', word]);
       expect({code, out}).to.deep.equal({code: 2, out: ''});
@@ -193,20 +195,8 @@ describe('what ran on a version of Node.js', () => {
   });
 });
 
-describe('versions --quick', () => {
-  it('leaves to the other tests only what they do', () => {
-    const major = Number.parseInt(process.versions.node, 10);
-    expect([`${major}`, `${major}.19`, `${major + 2}`].map(line => QUICK.isLabsOnly(line)))
-      .to.deep.equal([true, true, false]);
+describe('the attacks that each version of Node.js gets', () => {
+  it('are among the kit\'s attacks', () => {
     expect(allAttacks().map(({id}) => id)).to.include.members([...ATTACKS_BY_NODE]);
-  });
-
-  it('tries each attack and a cluster on some line, and the memory limit on each', () => {
-    for (const lines of [['28'], ['22', '24', '26'], ['22.13', '22', '24', '26']]) {
-      const attacksByLine = lines.map(line => QUICK.attacksFor(line, lines));
-      expect([...new Set(attacksByLine.flat())]).to.have.members([...ATTACKS_BY_NODE]);
-      for (const ids of attacksByLine) expect(ids).to.include('memory/heap');
-      expect(lines.filter(line => QUICK.hasCluster(line, lines))).to.deep.equal(lines.slice(-1));
-    }
   });
 });

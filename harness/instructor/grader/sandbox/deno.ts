@@ -28,10 +28,10 @@ const FIXED_FLAGS = [
 /** Node.js has this stack on x64. Deno's own is a little larger. */
 const STACK_FLAG = '--stack-size=984';
 
-/** Deno has these modules, and some versions of Node.js do not list them. */
+/** Deno has these modules, and Node.js does not list them. */
 const UNLISTED_MODULES = [
-  'sqlite', 'test', 'test/reporters', '_stream_duplex', '_stream_passthrough', '_stream_readable',
-  '_stream_transform', '_stream_writable', '_tls_common', '_tls_wrap',
+  '_stream_duplex', '_stream_passthrough', '_stream_readable', '_stream_transform',
+  '_stream_writable', '_tls_common', '_tls_wrap',
 ];
 
 export interface Deno {

@@ -22,7 +22,7 @@ export interface Limits {
 }
 
 /**
- * MB that a process may reserve, used or not. Node.js 24 and later reserve 570 when they start, and
+ * MB that a process may reserve, used or not. Node.js reserves 570 when it starts, and
  * honest code comes nowhere near; it only stops what could fill a machine between two looks.
  */
 export const RESERVED_MB = 4096;

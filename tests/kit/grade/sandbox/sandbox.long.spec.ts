@@ -141,7 +141,7 @@ describe('a sandbox', function sandbox() {
   it('counts processes and threads together', async () => {
     const started = await saidBy(stage, `
       const {Worker} = require('worker_threads');
-      // Since Node.js 24 each would reserve half a gigabyte for compiled code.
+      // Each would reserve half a gigabyte for compiled code.
       const few = {eval: true, resourceLimits: {codeRangeSizeMb: 8}};
       const start = () => new Promise((online, refused) => {
         new Worker('setInterval(() => 0, 1e6)', few).on('online', online).on('error', refused);
