@@ -7,7 +7,7 @@
  */
 import path from 'node:path';
 import {TEST_PACKAGES} from '../../guests/student-tests/test-collector';
-import {ALLOWED_BUILTINS} from '../../host/box-builtins';
+import {MODULES} from '../../host/allow-list';
 import type {KitPath} from '../../parts/declaration';
 import {readKitFile} from '../../parts/kit-files';
 import {TEST_MODULES} from '../../protocols/given-files';
@@ -84,7 +84,7 @@ function forbiddenImports(): string {
   const allowed = [
     ...Object.keys({...TEST_MODULES, ...contractModules()}),
     `#solution/(?!${warmUp.elective}/).+`,
-    `(node:)?(${[...ALLOWED_BUILTINS].join('|')})`,
+    `(node:)?(${MODULES.join('|')})`,
     ...TEST_PACKAGES,
     SCENARIO_IMPORT.replaceAll('.', '\\.'),
   ];
