@@ -37,6 +37,7 @@ import {findRulesMatters} from './rules-matters';
 import {findIgnoredSectionColumns} from './section-matters';
 import {findTeamMatters, findTeamSlips} from './team-matters';
 import {unreleasedChanges} from './unreleased';
+import {findZoneMatters} from './zone-matters';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const findings = new Findings(course.resultsFolder);
@@ -44,7 +45,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
     ...findRulesMatters(grades), ...findMissingWork(grades),
     ...asHarmless(findReleaseMatters(course, grades)), ...findCommonMatters(findings, grades),
-    ...findOutdatedMatters(course, grades),
+    ...findOutdatedMatters(course, grades), ...findZoneMatters(grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
     ...joinedMatter(course.classList().notes, 'students.csv',
       'Correct students.csv, and run: course report'),

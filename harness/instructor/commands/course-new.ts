@@ -41,6 +41,7 @@ import {readPolicy, WALL_TIME} from '../inputs/policy-file';
 import {isTimeZone} from '../model/calendar';
 import {DEFAULT_POLICY, dueDatesIn} from '../model/policy';
 import type {Policy} from '../model/policy';
+import {isClearZoneName, suggestZone} from '../model/zone-names';
 import {naming} from '../people/name-list';
 import {dueDateFrom} from './course-adjust';
 import {CourseChange} from './course-reports';
@@ -66,7 +67,8 @@ const DUE_EXAMPLE = '"labs": {"1": {"due": "2026-10-16 23:59"}}';
 const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
   name: name => name.trim() !== '' && name.length <= NAME_LENGTH_MAX ||
     refuse(`the name must have 1 to ${NAME_LENGTH_MAX} characters`),
-  zone: zone => isTimeZone(zone) || refuse(`"${zone}" is not a time zone, such as Europe/Berlin`),
+  zone: zone => isPlainZone(zone) ||
+    refuse(`"${zone}" is not a time zone with an area and a city, such as ${suggestZone(zone)}`),
   platform: word => PLATFORMS.some(one => one === word) ||
     refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
   students: readStudentsFile,
@@ -157,7 +159,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const count = members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
-  for (const note of exportNotes) print(note);
+  for (const note of [...notesOnZone(policy), ...exportNotes]) print(note);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
   for (const note of notesOnCopiedText(paths.folder)) print(note);
   if (rubric !== undefined) for (const line of describeCarriedRubric(rubric)) print(line);
@@ -250,7 +252,16 @@ function notesOnStepPoints({stepPoints = []}: Policy): readonly string[] {
 
 function machineZone(): string {
   const {timeZone = ''} = Intl.DateTimeFormat().resolvedOptions();
-  return isTimeZone(timeZone) ? timeZone : 'UTC';
+  return isPlainZone(timeZone) ? timeZone : 'UTC';
+}
+
+function isPlainZone(name: string): boolean {
+  return isClearZoneName(name) && isTimeZone(name);
+}
+
+function notesOnZone({timeZone}: Policy): readonly string[] {
+  if (timeZone === undefined) return [];
+  return [`Its time zone is ${timeZone}: see "timeZone" in course.json.`];
 }
 
 function refuse(message: string): never {

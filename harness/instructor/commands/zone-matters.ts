@@ -1,0 +1,109 @@
+/**
+ * Lists what may be wrong with a course's time zone, or with the times that another zone has read.
+ *
+ * A due date follows a corrected zone at once, but a hand-in keeps the offset of its grading. The
+ * journal does not say whether a list had that offset, so only grading again can settle it.
+ * Promises: pure. No points change.
+ * Read next: model/zone-names.ts; course-matters.ts, which collects all matters.
+ */
+import type {HandIn} from '../journal/hand-ins';
+import type {RunLine} from '../journal/journal';
+import {inTime} from '../journal/telling-runs';
+import {versionsOf} from '../journal/versions';
+import type {Version} from '../journal/versions';
+import {daysLate, hoursLate, minutesIn} from '../model/calendar';
+import {CourseClock} from '../model/course-clock';
+import {deadlineFor} from '../model/due-day';
+import type {Grade} from '../model/grade';
+import {lateRuleFrom} from '../model/late-rule';
+import {dueDatesIn} from '../model/policy';
+import type {Policy} from '../model/policy';
+import {isClearZoneName, suggestZone} from '../model/zone-names';
+import {hasMoodleName} from '../people/moodle-download';
+import type {ClassGrades} from '../points/class-grades';
+import type {Matter} from '../reports/formats/report-maker';
+import {listingMatter, withTeam} from '../reports/matters';
+
+const MINUTE_MS = 60_000;
+
+export function findZoneMatters(grades: ClassGrades): readonly Matter[] {
+  return [...findUnclearZone(grades.run.policy), ...findShiftedTimes(grades)];
+}
+
+function findUnclearZone(policy: Policy): readonly Matter[] {
+  const {timeZone = 'UTC'} = policy;
+  if (isClearZoneName(timeZone)) return [];
+  const readAs = new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
+  const dated = [policy, ...Object.values(policy.sections ?? {})]
+    .flatMap(({labs}) => Object.keys(labs).map(Number))
+    .filter(lab => dueDatesIn(policy, lab).length > 0);
+  return [{
+    text: `The timeZone "${timeZone}" in course.json is read as ${readAs}, which may not be ` +
+      'what you meant',
+    remedy: `Write an area and a city, such as ${suggestZone(timeZone)}, and run: course report`,
+    headline: '1 time zone is unclear', quotesNobody: true,
+    ...dated.length > 0 && {labs: [...new Set(dated)].sort((a, b) => a - b)},
+  }];
+}
+
+function findShiftedTimes(grades: ClassGrades): readonly Matter[] {
+  const {timeZone} = grades.run.policy;
+  const runs = inTime(grades.journal?.runs ?? []);
+  return grades.labs.flatMap(({lab}) => {
+    const ofLab = runs.filter(({labs}) => labs.includes(lab));
+    if (ofLab.every(({policy}) => policy.timeZone === timeZone)) return [];
+    const items = grades.grades.filter(grade => hasShiftedTime(grade, lab, {grades, runs: ofLab}))
+      .map(({submission}) => withTeam({submission, labs: [lab]}, grades));
+    return listingMatter(`Lab ${lab} was graded under another time zone, and its local times ` +
+      'were read by that one. The difference changes the lateness of', items,
+    ['time was read in another zone', 'times were read in another zone'],
+    `Repeat course grade ${lab} with the same files, and the same --roster, --moodle or --at`);
+  });
+}
+
+function hasShiftedTime(
+  grade: Grade, lab: number, {grades, runs}: {grades: ClassGrades; runs: readonly RunLine[]},
+): boolean {
+  const {policy} = grades.run;
+  const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
+  const today = CourseClock.of(policy);
+  if (dueAt === undefined || today === undefined || grade.excused?.includes(lab)) return false;
+  const countLate = lateRuleFrom(policy.late).unit === 'hour' ? hoursLate : daysLate;
+  const deadline = deadlineFor(dueAt, policy);
+  const {handIns} = grades.standingOf(grade);
+  return versionsOf(handIns).flat().some(version => {
+    const {found, submittedAt, isUndated} = version;
+    if (found.lab !== lab || submittedAt === undefined || isUndated) return false;
+    const wallMs = Date.parse(submittedAt) + minutesIn(submittedAt) * MINUTE_MS;
+    const shifted = today.momentAt(wallMs);
+    if (countLate(shifted, deadline) === countLate(submittedAt, deadline)) return false;
+    const readers = listLines(version, handIns).flatMap(line => findReader(line, runs) ?? []);
+    // A time with an offset that its grading's zone did not have was no local time.
+    const mayBeLocal = ({policy: then}: RunLine): boolean => then.timeZone !== policy.timeZone &&
+      isSameMoment(CourseClock.of(then)?.momentAt(wallMs), submittedAt);
+    return readers.length > 0 && readers.every(mayBeLocal);
+  });
+}
+
+/** Lists the lines that state a version's time. */
+function listLines({found, submittedAt}: Version, handIns: readonly HandIn[]): readonly HandIn[] {
+  return handIns.filter(({stated}) =>
+    isSameMoment(stated.submittedAtByLab?.[found.lab] ?? stated.submittedAt, submittedAt));
+}
+
+/**
+ * Finds the last run that has read a line's time. A download that has its own times gets no second
+ * line for the same ones. But a later run may have lacked the roster or Moodle's worksheet.
+ */
+function findReader(
+  {submission, stated, at = ''}: HandIn, runs: readonly RunLine[],
+): RunLine | undefined {
+  const isOfList = stated.isTimeByRoster === true || stated.submittedAtByLab !== undefined ||
+    hasMoodleName([submission]);
+  return runs.findLast(run => (!isOfList || (run.at ?? '') <= at) &&
+    run.members.some(({name, handedInNothing}) => name === submission && !handedInNothing));
+}
+
+function isSameMoment(one: string | undefined, other: string | undefined): boolean {
+  return Date.parse(one ?? '') === Date.parse(other ?? '');
+}
