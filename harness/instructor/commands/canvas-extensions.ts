@@ -7,6 +7,7 @@
  * Read next: points/unknown-times.ts, for the mark without a time.
  */
 import {checksumOf} from '../../submission/checksum';
+import {findMark} from '../journal/hand-in-times';
 import {versionsOf} from '../journal/versions';
 import {hoursLate} from '../model/calendar';
 import {deadlineFor} from '../model/due-day';
@@ -42,7 +43,7 @@ function findUnmarkedLateTime(
 ): string | undefined {
   const handIns = standingOf(grade).handIns;
   const marked = handIns.filter(({asked, stated}) =>
-    asked.includes(lab) && stated.isMarkedLate !== undefined);
+    asked.includes(lab) && findMark(stated, lab) !== undefined);
   const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
   if (dueAt === undefined) return undefined;
   if (!marked.some(({stated}) => stated.submittedAt ?? stated.submittedAtByLab)) return undefined;

@@ -11,8 +11,8 @@ import {WrongUse} from '../../system/wrong-use';
 import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'how your platform names files, such as "{email}_{version}_{file}"';
-export const FILE_TIMES = 'let the dates of files decide who is late, although copying changes ' +
-  'them and students can set them';
+export const FILE_TIMES = 'let the dates of files decide who is late in the work so far, ' +
+  'although copying changes them and students can set them';
 export const DROP_TEXT = 'release even if that drops page edits that were released from ' +
   'another clone';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
@@ -24,7 +24,7 @@ export function addCourseFolderCommands(program: Command): void {
     .description('create a course folder')
     .argument('<folder>', 'a new or empty folder')
     .option('--name <text>', 'the course\'s name (default: the folder\'s)')
-    .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
+    .option('--zone <zone>', 'the time zone, such as Europe/London (default: this machine\'s)')
     .option('--platform <name>', 'canvas, moodle, gradescope or other')
     .option('--students <file>', 'the class list as CSV, such as your platform\'s export', oneList)
     .option('--due <lab=date>',

@@ -4,6 +4,7 @@
  * Promises: nothing is run or written. Files that these labs have seen before raise no doubt.
  * Read next: run-checks.ts, which stops the run.
  */
+import {findMark} from '../journal/hand-in-times';
 import type {Member} from '../journal/journal';
 import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
@@ -119,9 +120,8 @@ function allLate(lab: Lab, {arrivals, people, run}: Download): string | undefine
   if (arrivals.length < CLASS_MIN || whoHandedIn(lab, people()).size > 0) return undefined;
   const isLate = ({submission, taken}: Arrival): boolean => {
     const stated = submission.submittedAtByLab?.[lab.number] ?? submission.submittedAt;
-    if (stated === undefined && submission.isMarkedLate !== undefined) {
-      return submission.isMarkedLate;
-    }
+    const mark = findMark(submission, lab.number);
+    if (stated === undefined && mark !== undefined) return mark;
     const submittedMs = Date.parse(stated ?? (goesByFiles ? taken.newestAt : undefined) ?? '');
     return dueDates.every(due => submittedMs > lastMomentMs(due, policy));
   };

@@ -10,6 +10,7 @@ import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
+import {listAcceptedLabs} from '../points/file-times';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {
@@ -63,10 +64,15 @@ export function findUngraded({absent, others}: ClassGrades): readonly Matter[] {
   ];
 }
 
-/** Lateness that costs nothing in its own lab still takes the free time that another lab needs. */
+/**
+ * `--file-times` is its own confirmation, so this lists only what kits before 0.12.0 have charged.
+ * Lateness that costs nothing in its own lab still takes the free time that another lab needs.
+ */
 function findLateByFiles(grades: ClassGrades): readonly Matter[] {
+  const accepted = listAcceptedLabs(grades.acts);
   const losses = grades.grades.flatMap(({submission, labs, late: all}) => all.flatMap(late => {
     const {lab, points, submittedAt, isByFileTimes} = late;
+    if (accepted.includes(lab)) return [];
     const charged = points > 0 ? [late] : all.filter(other => other.points > 0);
     if (!isByFileTimes || charged.length === 0 || points + coveredTime(late) === 0) return [];
     const work = `${labs.find(own => own.lab === lab)?.checksum} ${submittedAt}`;

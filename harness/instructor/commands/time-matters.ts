@@ -3,12 +3,15 @@
  *
  * Read next: points/undated-work.ts; result-matters.ts, which collects all matters.
  */
+import type {Grade} from '../model/grade';
 import {coveredTime} from '../model/lateness';
 import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
+import {isAnonymous} from '../reports/anonymous-view';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter, withTeam} from '../reports/matters';
+import {nameTimesRoster} from '../reports/times-roster';
 
 export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
   const waiting = grades.grades.flatMap(grade =>
@@ -20,22 +23,28 @@ export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
       const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
       return withTeam({submission, labs: [lab, ...rivals]}, grades);
     });
-    const names = own.flatMap(({grade}) => grades.standingOf(grade).names);
     const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${
-      adviseOnTimes(lab, names, grades)}. Waiting`;
+      adviseOnTimes(lab, own.map(({grade}) => grade), grades)}. Waiting`;
     return listingMatter(what, items,
       ['submission waits for its time', 'submissions wait for their times'], IN_TEXT);
   });
 }
 
-function adviseOnTimes(lab: number, names: readonly string[], grades: ClassGrades): string {
+function adviseOnTimes(lab: number, waiting: readonly Grade[], grades: ClassGrades): string {
   const isCourse = canConfirm(grades);
+  const standings = waiting.map(grade => grades.standingOf(grade));
+  const roster = waiting.every(isAnonymous)
+    ? 'columns file and submitted_at' : `fill in ${nameTimesRoster(lab, grades)}`;
   const sources = [
-    ...hasMoodleName(names) ? [GIVE_WORKSHEET] : [],
-    '--roster (columns file and submitted_at)',
+    ...hasMoodleName(standings.flatMap(({names}) => names)) ? [GIVE_WORKSHEET] : [],
+    `--roster (${roster})`,
     ...isCourse ? ['--at for one student\'s work'] : [],
   ];
+  const advice = `Grade the same files again, and give ${sources.join(', or ')}`;
+  const zeroCount = standings.filter(standing => grades.hadZero(standing, lab)).length;
+  const veto = 'The dates of files do not count for a student who had a 0 in this lab';
+  if (zeroCount === waiting.length) return `${advice}. ${veto}`;
   const accept = isCourse ? `run course report ${lab}` : 'add';
-  return `Grade the same files again, and give ${sources.join(', or ')}. To go by the dates of ` +
-    `the files, which copying changes and students can set, ${accept} --file-times`;
+  return `${advice}. To go by the dates of the files, which copying changes and students can ` +
+    `set, ${accept} --file-times${zeroCount === 0 ? '' : `. ${veto}`}`;
 }

@@ -150,5 +150,6 @@ function isSame(one: Stated, other: Stated): boolean {
     stated.students ?? [], stated.submittedAt, stated.isTimeByRoster, stated.platformScores,
     Object.entries(stated.submittedAtByLab ?? {}).sort(),
   ]);
-  return said(one) === said(other) && one.isMarkedLate === other.isMarkedLate;
+  return said(one) === said(other) && one.isMarkedLate === other.isMarkedLate &&
+    (other.markedFor ?? []).every(lab => one.markedFor?.includes(lab) !== false);
 }

@@ -50,6 +50,7 @@ const FORMS: readonly (readonly [name: RegExp, text: RegExp])[] = [
   [/^gradescope\/[^/]+\.json$/, /"extra_data": \{\s+"kit"/],
   [/^(feedback|report\/submissions)\/[^/]+\.html$/, PAGE],
   [/^report\/(index|all|similarity|lab-\d+|sorted\/[\w-]+-(up|down))\.html$/, PAGE],
+  [/^report\/missing-times-\d+\.csv$/, /^\W*file,submitted_at/],
   [/^report\/mistakes\/[^/]+\.(code|run)\.html$/, PAGE],
   [/^replays\/(\.gitignore|([\da-f]{12}|submission)\/\w+[-.].+\.(html|txt|story|replay))$/, /^/],
 ];

@@ -46,42 +46,35 @@ describe('a doubt in a course', () => {
     printedBy(() => confirmItems(trial.open(), codes));
 
   function gradeLatePair(): Promise<string> {
-    trial.handIn('one/s100+s101', 8, {day: 2});
-    trial.handIn('one/s102', 7);
+    for (const name of ['lovelaceada_LATE_4100', 'moogben_LATE_4101']) {
+      trial.write(`one/${name}_9001_log.ts`, '// 8\n');
+    }
+    trial.write('one/ashcleo_4102_9002_log.ts', '// 7\n');
     return trial.grade(1, 'one');
   }
 
   it('is in the last line, the status and the page, until it is confirmed', async () => {
     trial.reports = ['html'];
     expect(await gradeLatePair()).to.include(ONE_DOUBT);
-    expect(status()).to.match(/times of files.*: s100\+s101 in lab 1/);
+    expect(status()).to.match(/marks these late.*: lovelaceada_4100\+moogben_4101 \(lab 1\)/);
     const codes = listCodes();
     expect(trial.read('results/report/index.html')).to.include(`course confirm ${codes[0]}`);
     const gradebook = trial.gradebook();
 
     expect(await confirm(codes)).to.match(UPLOAD);
-    expect(status()).to.not.include('times of files');
-    expect(trial.read('results/report/index.html')).to.not.include('late by the times of files');
+    expect(status()).to.not.include('marks these late');
+    expect(trial.read('results/report/index.html')).to.not.include('late by an unknown time');
     expect(trial.gradebook()).to.deep.equal(gradebook);
     expect(courseHistory(trial.open()).at(-1)).to.include(`Confirmed ${codes[0]}`);
 
     expect(await printedBy(() => undoInCourse(trial.open()))).to.include(ONE_DOUBT);
   });
 
-  it('returns when somebody else is late by the dates of files', async () => {
+  it('returns when somebody else is late', async () => {
     await gradeLatePair();
     await confirm(listCodes());
-    trial.handIn('one/s103', 6, {day: 1});
+    trial.write('one/roedan_LATE_4103_9003_log.ts', '// 6\n');
     expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
-  });
-
-  it('is raised by late days that the dates of files have taken from another lab', async () => {
-    trial.edit({late: {penaltyPerDay: 0.1, daysFree: 2}});
-    trial.handIn('one/s100', 8, {day: 2});
-    expect(await trial.grade(1, 'one')).to.match(UPLOAD);
-    expect(await trial.grade(2, 'one', {at: handedInOn(2)})).to.include(ONE_DOUBT);
-    expect(status()).to.match(/s100 \(by using up free time\) in lab 1/);
-    expect(await confirm(listCodes())).to.match(UPLOAD);
   });
 
   it('can still be confirmed with course adjust', async () => {
