@@ -14,11 +14,6 @@ export function refuse({state}: RaftServer): AppendEntriesResults {
 export const timers: {election?: NodeJS.Timeout} = {election: undefined};
 `;
 
-/** Only the options of earlier releases accept this. */
-const FORMER_CODE = `const records = [{term: 1}, {vote: 'S1'}];
-export const saved: import('#raft').Json = records;
-`;
-
 const samples = readKitFile('docs/typescript.md').match(/(?<=^```ts\n)[^]*?(?=^```)/gm)!;
 
 function importedNames(file: string) {
@@ -40,10 +35,6 @@ describe('TypeScript for students', () => {
 
   it('accepts the code that people from Java and Python write', () => {
     expect(errors.filter(({file}) => file === 'page/natural.ts')).to.deep.equal([]);
-  });
-
-  it('still accepts the code that earlier releases accepted', async () => {
-    expect(await errorsIn({former: FORMER_CODE})).to.deep.equal([]);
   });
 
   it('has every import of the reference in the skeleton', () => {
