@@ -3,9 +3,11 @@
  *
  * Read next: journal/acts.ts.
  */
-import {listConfirmedCodes} from '../points/confirmations';
+import {listConfirmedCodes, mayConfirmByText} from '../points/confirmations';
 import {signed} from '../reports/remarks';
-import type {ActLine, AdjustEntry, ConfirmedItem, StudentReference} from '../journal/acts';
+import type {
+  ActLine, AdjustEntry, ConfirmedItem, ExcuseEntry, StudentReference,
+} from '../journal/acts';
 import type {Edit, GivenCell, Owner} from '../journal/edits';
 import {checksumOf} from '../../submission/checksum';
 import {alignColumns, counted} from '../../world/text-layout';
@@ -33,6 +35,7 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
       const students = [act.who, ...act.partners ?? []].map(who => whoInWords(who)).join(', ');
       return `Extended lab ${act.lab} for ${students} ${timeInWords(act.extension)}`;
     }
+    case 'excuse': return excuseInWords(act.entries);
     case 'worksheet': return `Read Moodle's worksheet for lab ${act.worksheet.labs.join(', ')}`;
     case 'confirm': return confirmationInWords(act.codes ?? [], act.items);
     case 'forget': return 'Forgot a student';
@@ -75,11 +78,21 @@ function confirmationInWords(codes: readonly string[], items: readonly Confirmed
   return `Confirmed ${codes.length === 0 ? '' : `${codes.join(', ')}: `}${parts.join('; ')}`;
 }
 
-function editInWords({lab, changes, sheet, save}: Edit): string {
+function excuseInWords(entries: readonly ExcuseEntry[]): string {
+  const byStudent = Map.groupBy(entries, ({who}) => whoInWords(who));
+  const listLabs = (student: string): string =>
+    byStudent.get(student)!.map(({lab}) => lab).join(', ');
+  const parts = [...Map.groupBy(byStudent.keys(), listLabs)]
+    .map(([labs, students]) => `${students.join(', ')} from lab ${labs}`);
+  return `Excused ${parts.join('; ')}`;
+}
+
+function editInWords(act: ActLine & Edit): string {
+  const {lab, changes, sheet, save} = act;
   if (save !== undefined) return saveInWords(save.summary, lab, changes);
   if (sheet !== undefined) return sheetInWords(sheet.source, lab, sheet.cells);
   const codes = changes.map(({text = '', points}) => (points ? [] : listConfirmedCodes(text)));
-  if (codes.length > 0 && codes.every(own => own.length > 0)) {
+  if (mayConfirmByText(act) && codes.length > 0 && codes.every(own => own.length > 0)) {
     return `Confirmed ${[...new Set(codes.flat())].join(', ')}`;
   }
   const byStudent = Map.groupBy(changes, ({who}) => JSON.stringify(who));

@@ -2,8 +2,8 @@
  * Finds out who is who in a course's download, before its grading has written a line.
  *
  * A name on a platform leads to a student only once the journal has the run, so a copy gets it.
- * Promises: nothing is written. A download is looked at once, because a large class takes seconds.
- * Read next: download-doubts.ts; download-witness.ts.
+ * Promises: nothing is written.
+ * Read next: download-doubts.ts; timed-absences.ts.
  */
 import {computedOnce} from '../../system/computed-once';
 import {listOf, runLineOf} from '../grader/run-line';
@@ -20,11 +20,7 @@ export interface ComingRun {
   people(): People;
 }
 
-const runsByDownload = new WeakMap<Setup['submissions'], ComingRun>();
-
 export function foreseeRun({submissions, run}: Setup, members: readonly Member[]): ComingRun {
-  const known = runsByDownload.get(submissions);
-  if (known !== undefined) return known;
   const handIns = new HandIns();
   handIns.read(journalFile(run.outFolder));
   const line = runLineOf(submissions, {...run, kitDigest: ''});
@@ -34,7 +30,5 @@ export function foreseeRun({submissions, run}: Setup, members: readonly Member[]
   if (worksheet !== undefined) handIns.lists.push(worksheet);
   const people = computedOnce(() =>
     new People([], run.act === undefined ? handIns : handIns.withAct(run.act)));
-  const coming = {handIns, line, classList, people};
-  runsByDownload.set(submissions, coming);
-  return coming;
+  return {handIns, line, classList, people};
 }

@@ -58,13 +58,13 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
       if (addsRow || movesSince(change.before, after).lines.length > 0) {
         files.keepsWorksheet = false;
       }
-      change.finish(after, `${actInWords(act)}.`, findScope(act, grades));
+      change.finish(after, `${actInWords(act)}.`, findConfirmedScope(act, grades));
     },
   });
 }
 
 /** A confirmation may give a 0 or accept a time, and such a move is no side effect. */
-function findScope(act: ActLine, {people}: ClassGrades): Scope {
+export function findConfirmedScope(act: ActLine, {people}: ClassGrades): Scope {
   const items = (act.type === 'confirm' ? act.items : [])
     .map(({lab, who}) => ({lab, named: new Set(who.flatMap(one => people.find(one)))}));
   return ({who}, cell) => items.some(({lab, named}) => ['total', `lab ${lab}`].includes(cell) &&

@@ -219,6 +219,12 @@ function addCorrectingCommands(course: Command): void {
     .argument('<lab>', 'the lab')
     .argument('<time...>', '3d, 12h, or a date such as 2026-11-30 23:59')
     .action(lazily(load, 'courseExtendCommand'));
+  addCourseCommand(course, 'excuse')
+    .description('leave labs out of a student\'s points and maximum')
+    .argument('<student>', `${STUDENT}; or a team`)
+    .argument('<labs...>', 'the labs, such as 2 or 1-3')
+    .action(lazily(() =>
+      require('./course-excuse') as typeof import('./course-excuse'), 'courseExcuseCommand'));
   addCourseCommand(course, 'withdraw')
     .description('remove one submission from a lab\'s grades')
     .argument('<student>', STUDENT)
@@ -237,10 +243,10 @@ function addHistoryCommands(course: Command): void {
     .description('show what is released, due and graded, and what needs attention')
     .action(lazily(status, 'courseStatusCommand'));
   addCourseCommand(course, 'history')
-    .description('list releases, gradings, merges, marks, adjustments, extensions and withdrawals')
+    .description('list releases, gradings, merges, marks, and exceptions such as extensions')
     .action(lazily(status, 'courseHistoryCommand'));
   addCourseCommand(course, 'undo')
-    .description('undo the last grading, merge, marking, adjustment, extension or withdrawal')
+    .description('undo the last change, such as a grading, an adjustment or an excuse')
     .argument('[number]', 'the change to undo, by its number in course history (default: the last)')
     .action(lazily(undo, 'courseUndoCommand'));
   addCourseCommand(course, 'forget')

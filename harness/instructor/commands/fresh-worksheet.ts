@@ -1,7 +1,7 @@
 /**
  * Takes in a worksheet from Moodle that comes without its download.
  *
- * Promises: it gives extensions, zeros and the names of anonymous submissions. It changes no time,
+ * Promises: it gives extensions and the names of anonymous submissions. It changes no time,
  * and no known members of a group, because Moodle shows today's groups.
  * Read next: course-report.ts; newer-submissions.ts; reports/formats/moodle-record.ts.
  */
@@ -24,7 +24,6 @@ import {listNewestUploads} from '../reports/lab-downloads';
 import type {CourseChange} from './course-reports';
 import {keepWorksheetFinding} from './download-findings';
 import {forgottenIn} from './grade-setup';
-import {bringsWitness} from './missing-work';
 import {nameLabs} from './upload-files';
 
 const NO_TIMES = 'The worksheet has no submission time that the kit can read. Check in Moodle ' +
@@ -53,7 +52,7 @@ export function recordFreshWorksheet(
   const act = makeWorksheetAct(worksheet, labs, before, course.policy);
   const isIgnored = hasReplacedWorksheet(act, before.acts);
   if (isIgnored) change.say(REPLACED_WORKSHEET);
-  else if (hasNewWorksheet(act, before.acts) || bringsWitness(act, before)) {
+  else if (hasNewWorksheet(act, before.acts)) {
     const list = listRevealedNames(worksheet, labs, {course, grades: before});
     change.journal.record(act, list && {...list, act: act.id});
   }

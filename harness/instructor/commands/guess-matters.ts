@@ -122,14 +122,14 @@ function findOverruledEntries({reach}: ClassGrades): readonly Matter[] {
 
 function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
   const items = acts
-    .filter(act => isFromAdjust(act) || ['extend', 'mark', 'edit'].includes(act.type))
+    .filter(act => isFromAdjust(act) || ['extend', 'excuse', 'mark', 'edit'].includes(act.type))
     .flatMap(namedStudents)
     .filter(who => who.checksum !== undefined || people.anonymity.isPseudonym(who.submission))
     .filter(who => people.find(who).length === 0)
     .map(({submission}) => ({shown: submission}));
-  return listingMatter('The marks or extensions of these anonymous submissions reach nobody, ' +
-    'because their files do not identify one student (undo those changes, and enter them under ' +
-    'the real names)', items,
+  return listingMatter('The marks, extensions or excuses of these anonymous submissions reach ' +
+    'nobody, because their files do not identify one student (undo those changes, and enter them ' +
+    'under the real names)', items,
   ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes'],
   IN_TEXT);
 }

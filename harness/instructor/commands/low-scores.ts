@@ -12,7 +12,7 @@ import {roundPoints} from '../../scenario/points';
 import {sumOf} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM, mayConfirmByText} from '../points/confirmations';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import {notLoaded} from '../points/not-loaded';
 import type {Matter} from '../reports/formats/report-maker';
@@ -76,7 +76,8 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
 /** Before schema 12 a confirmation was a comment, so a marker may have typed over it since. */
 function wasEverConfirmed(code: string, grade: Grade, grades: ClassGrades): boolean {
   const entries = grades.peopleOf(grade).flatMap(person => grades.entries.all(person));
-  return entries.some(({history}) => history.some(({text}) => text.includes(code)));
+  return entries.some(({history}) =>
+    history.some(({act, text}) => mayConfirmByText(act) && text.includes(code)));
 }
 
 interface LowPart {

@@ -4,6 +4,7 @@
  * Promises: all doubts are in one message, so that --anyway overrules none unseen.
  * Read next: download-doubts.ts.
  */
+import {once} from 'node:events';
 import path from 'node:path';
 import readline from 'node:readline/promises';
 import {tasksOf} from '../grader/engine/tasks';
@@ -95,9 +96,11 @@ export function isAtTerminal(): boolean {
 
 export async function isConfirmed(question: string): Promise<boolean> {
   const terminal = readline.createInterface({input: process.stdin, output: process.stdout});
-  const closed = new Promise<string>(resolve => terminal.once('close', () => resolve('')));
+  const closed = once(terminal, 'close').then(() => undefined);
   const answer = await Promise.race([terminal.question(`${question} (y/N) `), closed])
-    .catch(() => '');
+    .catch(() => undefined);
   terminal.close();
-  return /^y(?:es)?$/i.test(answer.trim());
+  // Ctrl-C and Ctrl-D leave the cursor on the question's line.
+  if (answer === undefined) process.stdout.write('\n');
+  return /^y(?:es)?$/i.test(answer?.trim() ?? '');
 }

@@ -22,6 +22,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['mark', []],
   ['upload', ['--dry-run']],
   ['extend', []],
+  ['excuse', []],
   ['adjust', []],
   ['withdraw', []],
   ['undo', []],

@@ -85,7 +85,8 @@ export function* linesThatStand(
 
 function finalAct({merge: _merge, ...act}: ActLine): ActLine {
   const staysUndoable =
-    ['edit', 'adjust', 'mark', 'extend', 'withdraw', 'worksheet', 'confirm'].includes(act.type);
+    ['edit', 'adjust', 'mark', 'extend', 'excuse', 'withdraw', 'worksheet', 'confirm']
+      .includes(act.type);
   return staysUndoable ? act : {...act, isFinal: true};
 }
 

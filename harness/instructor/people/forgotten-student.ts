@@ -158,6 +158,10 @@ export function actWithout(
     const entries = act.entries.filter(({who}) => !isMeant(who));
     return entries.length === 0 ? undefined : {...act, entries};
   }
+  if (act.type === 'excuse') {
+    const entries = act.entries.filter(({who}) => !isMeant(who));
+    return entries.length === 0 ? undefined : {...act, entries};
+  }
   if (act.type === 'confirm') return confirmWithout(act, student, isMeant);
   if (act.type === 'edit') return editWithout(act, student, isMeant);
   if (act.type === 'mark') {

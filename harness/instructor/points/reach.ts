@@ -4,6 +4,7 @@
  * | an act or setting                               | reaches                   | decided in     |
  * | ----------------------------------------------- | ------------------------- | -------------- |
  * | points by hand, an exam's line, her roster line | the person                | resolver.ts    |
+ * | an excuse by `course excuse`                    | those whom the act names  | findActExcuses |
  * | results, their time, a withdrawal, excused days | the submission's owners   | people.ts      |
  * | an extension, a tutor group, a team's excuse    | that lab's team           | teamIn         |
  * | an entry that a page saves for the group        | a copy for each member    | group-saves.ts |
@@ -62,6 +63,7 @@ export class Reach {
   private readonly grants: readonly Grant[];
   private readonly resolver: Resolver<Person>;
   private readonly rosterExcuses: ReadonlyMap<Person, readonly number[]>;
+  private readonly actExcuses: ReadonlyMap<Person, readonly number[]>;
   private readonly membersByNameAndLab = new Map<string, Members>();
 
   constructor(policy: Policy, private readonly people: People, journal: HandIns) {
@@ -69,13 +71,15 @@ export class Reach {
     this.resolver = classResolver(people, hasEntries ? listAbsentTeams(people, journal) : []);
     this.entries = resolveEntries(policy, this.resolver).filter(hasEffect);
     this.rosterExcuses = findRosterExcuses(people, journal);
+    this.actExcuses = findActExcuses(people, journal);
     this.grants = this.entries.flatMap(entry => this.grantsOf(entry));
   }
 
   /** Lists overrides, holds, excuses and excused days. */
   settingsFor(person: Person): readonly StudentPolicy[] {
     const granted = this.grantsFor(person).map(({setting}) => setting);
-    return [...granted, {excused: this.rosterExcuses.get(person) ?? []}];
+    const excused = [...this.rosterExcuses.get(person) ?? [], ...this.actExcuses.get(person) ?? []];
+    return [...granted, {excused}];
   }
 
   extensionsFor(team: readonly Person[], lab: number): readonly StudentPolicy[] {
@@ -100,6 +104,7 @@ export class Reach {
   listUnnamed(): readonly {readonly grant: Grant; readonly unnamed: readonly Person[]}[] {
     const clear = this.grants.filter(({isOfChangedTeam}) => !isOfChangedTeam);
     const isNamed = (person: Person, {setting}: Grant): boolean =>
+      setting.excused?.every(lab => this.actExcuses.get(person)?.includes(lab)) === true ||
       clear.some(other => other.named.includes(person) && hasSameEffect(other.setting, setting));
     // Excused days belong to a submission, so partners are meant to share them.
     return this.grants
@@ -167,6 +172,16 @@ export class Reach {
     const named = holders.length > 0 ? holders : people;
     return {named, isOfChangedTeam: hasChangedMembers === true || named.length < people.length};
   }
+}
+
+function findActExcuses(people: People, {acts}: HandIns): ReadonlyMap<Person, readonly number[]> {
+  const labsByPerson = new Map<Person, readonly number[]>();
+  for (const {who, lab} of acts.flatMap(act => (act.type === 'excuse' ? act.entries : []))) {
+    for (const person of people.find(who)) {
+      labsByPerson.set(person, [...labsByPerson.get(person) ?? [], lab]);
+    }
+  }
+  return labsByPerson;
 }
 
 /** A team that is excused from a lab often hands in nothing, so only a roster has its members. */

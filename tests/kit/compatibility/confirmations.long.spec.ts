@@ -67,6 +67,13 @@ describe('a stored confirmation', () => {
     expect(countConfirmations()).to.equal(0);
   });
 
+  it('keeps settling its item as a comment that staff have added to', async () => {
+    await unpackCourse('edits-12', 'matches.tar.br');
+    const request = {student: 's1', part: '1', points: '+1', reason: 'Neat'};
+    await printedBy(() => adjustPoints(trial.open(), request));
+    expect(status()).not.to.include(MATCHED);
+  });
+
   describe('of a match in a course of 0.11.0', () => {
     beforeEach(() => unpackCourse('6626916c', 'matches.tar.br'));
 
@@ -119,7 +126,7 @@ describe('a stored confirmation', () => {
         }
         await report();
         expect(countConfirmations()).to.equal(0);
-        expect(status()).not.to.include(MATCHED);
+        expect(status().includes(MATCHED)).to.equal(kit === 'today\'s kit');
       });
     }
 

@@ -1,5 +1,6 @@
 /** A journal stores the witnesses of missing work: a download, a worksheet and a confirmation. */
 import {expect} from 'chai';
+import {findMissingWork} from '../../../harness/instructor/commands/missing-work';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
@@ -17,6 +18,22 @@ describe('the journal of a course with missing work', () => {
         {id: 's2', missed: [2, 3], unwitnessed: []},
         {id: 's3', missed: [1, 3], unwitnessed: [2]},
       ]);
+    } finally {
+      trial.remove();
+    }
+  });
+
+  it('has only the zeros of a fetch and of staff in schema 13, and an excuse', async () => {
+    const trial = new TrialCourse();
+    try {
+      await unpack(fixture('schema-13', 'course.tar.br'), trial.folder);
+      const classGrades = currentGrades(trial.open());
+      const listStudents = (state: 'missed' | 'excused'): readonly string[] => classGrades.grades
+        .flatMap(grade => (grade[state] ? `${grade.student?.name}: ${grade[state].join()}` : []));
+      expect(listStudents('missed'))
+        .to.have.members(['Eva Novak: 1', 'Ola Berg: 1', 'Lea Late: 1']);
+      expect(listStudents('excused')).to.deep.equal(['Sam Hidden: 1,2']);
+      expect(findMissingWork(classGrades)[0]!.text).to.include('no sign of any work by: Eva Novak');
     } finally {
       trial.remove();
     }

@@ -254,7 +254,7 @@ describe('an anonymous class', () => {
     it('in a term with a named lab and two anonymous ones', async () => {
       startCourse({columns: {review: {points: 5, lab: 2}}});
       for (const id of ['s100', 's101', 's102', 's103']) trial.handIn(`named/${id}`, 10);
-      await trial.grade(1, 'named');
+      await trial.gradeWithZeros(1, 'named');
       await gradeAnonymously(2);
       await gradeAnonymously(3);
       expect(readPage('report/lab-1')).to.include('4 of 5 students').and.include('Eve Stone');
@@ -275,7 +275,7 @@ describe('an anonymous class', () => {
       startCourse();
       await gradeAnonymously(1);
       for (const n of [1, 2, 3]) trial.write(`named/s10${n}/log.ts`, `// 10 1 ${n}`);
-      await trial.grade(1, 'named');
+      await trial.gradeWithZeros(1, 'named');
       expect(readPage('report/lab-1')).to.include('3 of 5').and.include('2 handed in nothing');
     });
   });

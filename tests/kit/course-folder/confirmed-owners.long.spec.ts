@@ -68,11 +68,11 @@ for (const [platform, folderOf] of Object.entries({
       expect(trial.listTotals('s1', 's3')).to.deep.equal([0, 8]);
     });
 
-    it('is not stored by a code in a reason', async () => {
+    it('is not made by a code in a reason', async () => {
       const request = {student: 's1', part: '1', points: '0', reason: `checked ${findCode()}`};
       await printedBy(() => adjustPoints(trial.open(), request));
       await trial.report();
-      expect(trial.readStatus()).not.to.include(MATCHED);
+      expect(trial.readStatus()).to.include(MATCHED);
       expect(trial.read(JOURNAL)).not.to.include('"type":"confirm"');
     });
 

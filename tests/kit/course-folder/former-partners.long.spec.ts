@@ -66,12 +66,13 @@ describe('a late submission without the partner', () => {
     expect(ada).to.include({total: 9, daysLeft: 1});
   });
 
-  it('ends a shared excuse, and the 0 that follows is printed', async () => {
+  it('ends a shared excuse, and says that the lab is missing', async () => {
     course.edit({students: {s101: {excused: [2]}}});
     course.handIn('lab2/s102', 5);
     await course.grade(2, 'lab2');
     await handInTogether();
-    expect(await handInAlone()).to.include('(s100)  lab 2: none -> 0');
+    await course.confirmMissing();
+    expect(await handInAlone()).to.match(/No submission for lab 2[^:]*: Ada Lovelace \(s100\)\./);
     expect(matters()).to.not.include('excuse');
   });
 

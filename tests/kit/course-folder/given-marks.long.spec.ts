@@ -119,7 +119,8 @@ describe('the journal\'s memory of gradebooks', () => {
     becomeClone();
     expect(await run('report')).to.include(' Upload ');
     writeJournal(readJournal() + corrected.slice(shared.length));
-    expect(await run('grade', ADA, 2)).to.include(' Upload ').and.not.include(OMITS);
+    expect(await run('grade', ADA, 2) + await staff.trial.confirmMissing())
+      .to.include(' Upload ').and.not.include(OMITS);
   });
 
   it('takes no other line ends for a newer export', async () => {

@@ -117,6 +117,7 @@ describe('an input with two readings', () => {
       const twoColumns = (day: number): string =>
         `file,submitted_at,Submission time\ns100,${handedInOn(0)},${handedInOn(day)}`;
       for (const list of ['file,submitted_at\ns100,11.12.2020 11:00', twoColumns(3)]) {
+        await trial.gradeWithZeros(1, 'first', roster(list));
         expect(await trial.grade(1, 'first', roster(list))).to.include('Check course status');
         expect(await trial.grade(1, 'first', roster(twoColumns(0)))).to.include('. Upload');
       }
@@ -129,7 +130,8 @@ describe('an input with two readings', () => {
           const list = roster('file,submitted_at', `s100,${time}`, `s101,${time}`);
           await trial.grade(1, 'first', {...list, shard: `${index + 1}/2`});
         }
-        return printedBy(() => mergeIntoCourse(trial.open(), []));
+        const merged = await printedBy(() => mergeIntoCourse(trial.open(), []));
+        return await trial.confirmMissing() || merged;
       };
       const doubtful = '11.12.2020 11:00';
       for (const second of [doubtful, handedInOn(1)]) {
@@ -244,6 +246,7 @@ describe('an input with two readings', () => {
 
     it('gives no points to a namesake who submitted nothing', async () => {
       await gradeKimAndAl('s1,Kim Lee,kim', 's2,Kim Lee,', 's3,Al Bo,al');
+      await trial.confirmMissing();
       expect(trial.read('results/canvas.csv')).to.include('s2,k2,Raft,0');
       expect(status()).to.include('no row, or more than one, for 1 submission: kim');
     });

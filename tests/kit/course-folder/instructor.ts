@@ -4,7 +4,12 @@ import {parse} from 'csv-parse/sync';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {stripVTControlCharacters} from 'node:util';
 import {program} from '../cli/run-flotilla';
+
+/** With these options, Node.js takes its pipes for a terminal, so a grading asks about zeros. */
+const AS_TERMINAL =
+  ['--import', 'data:text/javascript,process.stdin.isTTY=process.stdout.isTTY=true'];
 
 /** Names an upload at noon of this day as Blackboard does, because a late rule needs times. */
 export function uploadName(student: string, day: string): string {
@@ -45,10 +50,11 @@ export class Instructor {
     }
     expect([first, second]).to.deep.equal(['npx', 'flotilla']);
     const extra = words[1] === 'release' ? ['--no-proof'] : [];
-    const {status, stdout, stderr} = spawnSync(
-      process.execPath, [program, ...words, ...extra], {cwd: this.folder, encoding: 'utf8'});
+    const args = [...words[1] === 'grade' ? AS_TERMINAL : [], program, ...words, ...extra];
+    const {status, stdout, stderr} =
+      spawnSync(process.execPath, args, {cwd: this.folder, encoding: 'utf8', input: 'y\n'});
     expect(status, `${line}\n${stdout}${stderr}`).to.equal(0);
-    this.lastOutput = stdout;
+    this.lastOutput = stripVTControlCharacters(stdout).replaceAll('\r', '');
     this.noteTotals();
   }
 

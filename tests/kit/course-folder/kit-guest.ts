@@ -13,6 +13,8 @@ export interface Moment {
   readonly now: number;
   /** A new number makes all earlier results outdated, as a corrected test would. */
   readonly edition?: number;
+  /** Staff are at a terminal, and give this answer to a question. */
+  readonly answer?: 'yes' | 'no' | undefined;
 }
 
 /** Loads a module of the process's kit, by its path from the kit's root. */
@@ -30,6 +32,7 @@ interface Turn {
   out: string;
   err: string;
   kitDigest: string;
+  answer?: Moment['answer'];
 }
 
 function useFakeWorker(turn: Turn): void {
@@ -44,8 +47,17 @@ function useFakeWorker(turn: Turn): void {
   sinon.replace(grading, 'controlAhead', () => Promise.resolve());
   sinon.replace(grading, 'gradeClass', (submissions, options) =>
     gradeClass(submissions, {grader, ...options}));
+  // Without this setting, the helpers of release 0.12.0 take any download for the whole class's.
+  const trial = {reports: ['csv'], checksDownloads: true};
   load<typeof import('./trial-shortcuts')>('tests/kit/course-folder/trial-shortcuts')
-    .beginShortcuts({reports: ['csv'], checksDownloads: true});
+    .beginShortcuts(trial);
+}
+
+function useFakeTerminal(turn: Turn): void {
+  const checks = load<typeof import('../../../harness/instructor/commands/run-checks')>(
+    'harness/instructor/commands/run-checks');
+  sinon.replace(checks, 'isAtTerminal', () => turn.answer !== undefined);
+  sinon.replace(checks, 'isConfirmed', () => Promise.resolve(turn.answer === 'yes'));
 }
 
 function keepRunning(turn: Turn): void {
@@ -74,6 +86,7 @@ function useFakeClock(): sinon.SinonFakeTimers {
 
 async function obey(order: Order, turn: Turn, clock: sinon.SinonFakeTimers): Promise<Ran> {
   Object.assign(turn, {code: 0, out: '', err: '', kitDigest: `edition ${order.edition ?? 1}`});
+  turn.answer = order.answer;
   clock.setSystemTime(order.now);
   if ('words' in order) {
     await load<typeof import('../../../harness/cli/main')>('harness/cli/main').main(order.words);
@@ -87,6 +100,7 @@ function serve(): void {
   const turn = {code: 0, out: '', err: '', kitDigest: ''};
   const clock = useFakeClock();
   useFakeWorker(turn);
+  useFakeTerminal(turn);
   keepRunning(turn);
   process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
   process.on('message', (order: Order) => void obey(order, turn, clock)

@@ -21,6 +21,7 @@ describe('a lab that a declared team has not handed in', () => {
     for (const folder of ['lab1/s100', 'lab1/s102', 'lab2/s104']) trial.handIn(folder, 8);
     await trial.grade(1, 'lab1', {at: handedInOn(0)});
     firstGrading = await trial.grade(2, 'lab2', {at: handedInOn(0)});
+    await trial.confirmMissing();
   });
   afterEach(() => {
     sinon.restore();

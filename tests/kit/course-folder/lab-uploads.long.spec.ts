@@ -164,6 +164,7 @@ describe('a lab\'s files for upload', () => {
     }
 
     it('gives the partner the page under his own number, in every later report', async () => {
+      trial.edit({students: {[emailOf(2)]: {excused: [1]}}});
       const printed = await grade(1, writeWorksheet(1, [{}, NOTHING, NOTHING]), [0]);
       expect(lastLine(printed)).to.include('Upload');
       const zip = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
@@ -420,6 +421,7 @@ describe('a lab\'s files for upload', () => {
 
   it('doubts a first submission that came after the download', async () => {
     await grade(1, writeWorksheet(1, [{}, {time: '-', status: 'No submission'}]), [0]);
+    await trial.confirmMissing();
     expect(readStatus()).not.to.include(NEWER);
     expect(await report({moodle: writeWorksheet(1)})).to.include(NEWER);
   });

@@ -99,7 +99,8 @@ describe('a written lab that earns less than half', () => {
 
   it('has one item per lab with step points, names the part, and allows the upload', async () => {
     await grade(1, {s100: SLIP});
-    expect(await grade(3, {s100: SLIP})).to.match(/Upload \S*canvas\.csv/);
+    await grade(3, {s100: SLIP});
+    expect(await trial.confirmMissing()).to.match(/Upload \S*canvas\.csv/);
     await grade(7, {s100: `${SLIP}tttttttttt`, s101: `++++++++++${SLIP}`});
     expect(listItems()).to.have.length(2);
     expect(listItems()[0]).to.include('In lab 3');

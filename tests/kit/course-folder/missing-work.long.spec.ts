@@ -1,4 +1,4 @@
-/** A student without a submission gets 0 only on a witness from after her own deadline. */
+/** No file gives a 0 for missing work. Staff do, after the student's own deadline. */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
@@ -6,7 +6,6 @@ import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -18,7 +17,7 @@ import {pointsByStudent} from '../../../harness/instructor/points/point-changes'
 import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';
 import {findLab} from '../../../harness/scenario/labs';
-import {dueOn, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {dueOn, NAMES, printedBy, SAYING_YES, tickOnEachLook, TrialCourse} from './trial-course';
 
 const ITEM = 'No submission for lab 1';
 const SUBMITTED = 'Submitted for grading -  - ';
@@ -43,7 +42,6 @@ describe('missing work', () => {
   beforeEach(() => {
     clock = tickOnEachLook(dueOn(5));
     trial = new TrialCourse({platform: 'moodle', gradebook: {}});
-    trial.checksDownloads = true;
     listClass(12);
   });
   afterEach(() => {
@@ -81,7 +79,7 @@ describe('missing work', () => {
     return printed.trimEnd().split('\n').at(-1)!;
   }
 
-  describe('a download as the witness', () => {
+  describe('in a download', () => {
     it('gives nobody a 0 for one mailed folder, until staff confirm the item', async () => {
       trial.reports = ['csv'];
       const printed = await grade([0]);
@@ -101,27 +99,67 @@ describe('missing work', () => {
       expect(listZeros()).to.deep.equal([]);
     });
 
-    for (const {size, senders, zeros} of [
-      {size: 12, senders: 9, zeros: 3},
-      {size: 12, senders: 8, zeros: 0},
-      {size: 4, senders: 2, zeros: 2},
-      {size: 5, senders: 2, zeros: 0},
-      {size: 2, senders: 1, zeros: 0},
-    ]) {
-      it(`gives ${zeros} zeros if ${senders} of ${size} students have handed in`, async () => {
-        listClass(size);
-        await grade(upTo(senders));
-        expect(listZeros()).to.have.length(zeros);
-        expect(findItems()).to.have.length(zeros === 0 ? 1 : 0);
+    it('is no 0, however full the download is and however often it comes', async () => {
+      await extend(11);
+      await grade(upTo(10));
+      clock.setSystemTime(Date.parse(dueOn(9)));
+      expect(lastLine(await grade(upTo(10)))).to.not.include('Upload ');
+      expect([readCell(10), readCell(11)]).to.deep.equal([undefined, undefined]);
+      expect(findItems()[0]!.text).to.include('course excuse NAME 1')
+        .and.to.include('course extend NAME 1');
+    });
+
+    it('takes one command and one answer, which one undo takes back', async () => {
+      const ask = sinon.stub().resolves(true);
+      const printed = await grade(upTo(10), {ask});
+      expect(ask.args).to.deep.equal([['Give them 0?']]);
+      expect(printed).to.include('2 students:\n  First10 Last10 (u10)\n  First11 Last11 (u11)\n')
+        .and.to.include('course excuse NAME 1').and.to.not.include(ITEM);
+      expect(lastLine(printed))
+        .to.match(/10 graded, 2 handed in nothing\. Nobody else's points moved\. Upload /);
+      expect(trial.read('results/moodle.csv')).to.include('First11 Last11,0,0');
+      await grade(upTo(10), {ask});
+      expect(ask.callCount).to.equal(1);
+      await printedBy(() => undoInCourse(trial.open()));
+      expect([readCell(0), readCell(11)]).to.deep.equal([8, undefined]);
+    });
+
+    it('stays open after a no, and the question has named everybody', async () => {
+      listClass(14);
+      const printed = await grade(upTo(2), {ask: () => Promise.resolve(false)});
+      expect(printed.match(/^ {2}First\d+ Last\d+ \(u\d+\)$/gm)).to.have.length(12);
+      expect(printed).to.include(ITEM);
+      expect(listZeros()).to.deep.equal([]);
+    });
+
+    it('gets one question for several labs', async () => {
+      const ask = sinon.stub().resolves(true);
+      const printed = await grade(upTo(11), {ask, labs: '1-2'});
+      expect(printed.match(/^Lab \d is overdue/gm)).to.have.length(2);
+      expect(ask.callCount).to.equal(1);
+      expect(currentGrades(trial.open()).grades.flatMap(({missed = []}) => missed))
+        .to.deep.equal([1, 2]);
+    });
+
+    for (const [occasion, students, options] of [
+      ['after a single submission', [0], {}],
+      ['after --only', upTo(3), {only: ['u0', 'u1', 'u2']}],
+      ['after --shard', upTo(3), {shard: '1/1'}],
+      ['after --dry-run', upTo(3), {dryRun: true}],
+      ['while a sender is unknown', [0, 1, 77], {}],
+    ] as const) {
+      it(`gets no question ${occasion}`, async () => {
+        const ask = sinon.stub().resolves(true);
+        await grade(students, {...options, ask});
+        expect(ask.callCount).to.equal(0);
       });
     }
 
-    it('does not add up downloads, and takes no regrade for one', async () => {
-      await grade([0, 1, 2, 3, 4]);
-      await grade([5, 6, 7, 8, 9]);
-      trial.corrections[1] = 1;
-      await trial.regrade();
-      expect([readCell(0), readCell(11)]).to.deep.equal([7, undefined]);
+    it('gets the question once the unknown sender\'s work is withdrawn', async () => {
+      await grade([...upTo(11), 77], SAYING_YES);
+      await printedBy(() => withdrawHandIn(trial.open(), {student: 'u77', lab: '1'}));
+      await grade(upTo(11), SAYING_YES);
+      expect(listZeros()).to.deep.equal(['u11']);
     });
 
     it('counts partners, and leaves out the excused and the extended', async () => {
@@ -129,7 +167,7 @@ describe('missing work', () => {
       const students = Object.fromEntries([4, 5, 6].map(n => [`u${n}`, {excused: [1]}]));
       trial.edit({teams: {'1-3': 'pairs.csv'}, students});
       for (const student of [7, 8, 9]) await extend(student);
-      await grade([0, 1]);
+      await grade([0, 1], SAYING_YES);
       expect(listZeros()).to.deep.equal(['u10', 'u11']);
       expect(findItems()).to.deep.equal([]);
     });
@@ -139,14 +177,6 @@ describe('missing work', () => {
       Canvas: (name: string, n: number) =>
         `${name.toLowerCase().split(' ').reverse().join('')}_410${n}_9${n}_log.ts`,
     })) {
-      it(`counts the senders whom ${platform} gives only a name`, async () => {
-        const lines = NAMES.map((name, n) => `u${n},${name}`);
-        trial.write('course/students.csv', ['id,name', ...lines].join('\n'));
-        for (const n of upTo(4)) trial.write(`named/${nameFile(NAMES[n]!, n)}`, `// 8 of ${n}`);
-        await trial.grade(1, 'named');
-        expect(listZeros()).to.deep.equal(['u4']);
-      });
-
       it(`gives no 0 if a roster has a time under her name on ${platform}`, async () => {
         const lines = NAMES.map((name, n) => `u${n},${name}`);
         trial.write('course/students.csv', ['id,name', ...lines].join('\n'));
@@ -154,8 +184,8 @@ describe('missing work', () => {
         const times = upTo(4).map(n =>
           `${nameFile(NAMES[n]!, n).replace(/(?:\/|_9\d_)log\.ts$/, '')},${dueOn(-1)}`);
         const roster = trial.write('roster.csv', ['file,submitted_at', ...times].join('\n'));
-        await trial.grade(1, 'named', {roster});
-        expect(listZeros()).to.not.include('u3');
+        await trial.grade(1, 'named', {roster, ...SAYING_YES});
+        expect(listZeros()).to.deep.equal(['u4']);
         expect(findItems()[0]!.text).to.match(/submission time[^:]*: [^.]*\(u3\)/);
       });
     }
@@ -163,7 +193,7 @@ describe('missing work', () => {
     it('leaves out those whom the download\'s own roster excuses', async () => {
       const lines = upTo(12).map(n => `u${n},u${n},${n > 8 ? '1' : ''}`);
       const roster = trial.write('roster.csv', ['file,id,excused', ...lines].join('\n'));
-      await grade(upTo(8), {roster});
+      await grade(upTo(8), {roster, ...SAYING_YES});
       expect(listZeros()).to.deep.equal(['u8']);
     });
 
@@ -175,30 +205,19 @@ describe('missing work', () => {
       it(`gives no 0 to a student who has handed in, by a roster with ${kind}`, async () => {
         const lines = timed.map(n => `u${n},${dueOn(-1)}`);
         const roster = trial.write('roster.csv', [header, ...lines].join('\n'));
-        expect(lastLine(await grade(upTo(10), {roster}))).to.not.include('Upload ');
+        expect(lastLine(await grade(upTo(10), {roster, ...SAYING_YES}))).to.not.include('Upload ');
         expect(findItems()[0]!.text).to.match(/roster gives a submission time[^:]*: First10 /);
-        await grade(upTo(9));
+        await grade(upTo(9), SAYING_YES);
         expect(listZeros()).to.deep.equal(['u11']);
         await trial.confirmMissing();
         expect(listZeros()).to.deep.equal(['u10', 'u11']);
       });
     }
 
-    it('says why a download that has come gives no 0, and names the ways out', async () => {
-      await grade(upTo(8));
-      expect(findItems()[0]!.text).to.include('the fullest had 8 submissions')
-        .and.to.include('"excused"').and.to.include('course extend NAME 1');
-      await grade(upTo(12));
-      listClass(13);
-      await printedBy(() => reportCourse(trial.open()));
-      expect(findItems()[0]!.text).to.match(/not yet in students\.csv[^:]*: First12 /)
-        .and.to.not.include('No download');
-    });
-
     it('says "nothing" only of a student with a witness, and names an extension', async () => {
       trial.reports = ['csv', 'html'];
       await extend(11);
-      await grade(upTo(10));
+      await grade(upTo(10), SAYING_YES);
       listClass(13);
       await printedBy(() => reportCourse(trial.open()));
       const readColumn = (file: string, title: string): readonly string[] => {
@@ -214,7 +233,7 @@ describe('missing work', () => {
 
     it('counts nobody as having handed in nothing before her deadline', async () => {
       await extend(11);
-      expect(lastLine(await grade(upTo(10))))
+      expect(lastLine(await grade(upTo(10), SAYING_YES)))
         .to.include('10 graded, 1 not due yet, 1 handed in nothing');
     });
 
@@ -224,35 +243,19 @@ describe('missing work', () => {
     });
 
     it('writes the 0 of a student whose only upload --only has skipped', async () => {
-      await grade(upTo(11));
+      await grade(upTo(11), SAYING_YES);
       for (const n of [0, 11]) trial.handIn(`second/u${n}`, 8, {version: `second of ${n}`});
       await trial.grade(2, 'second', {only: ['u0'], anyway: true});
       expect(listZeros()).to.deep.equal(['u11']);
     });
 
-    it('counts what --only skips', async () => {
-      await grade(upTo(11), {only: ['u0']});
-      expect(listZeros()).to.deep.equal(['u11']);
-    });
-
-    it('counts what another shard grades', async () => {
-      for (const shard of ['1/2', '2/2']) await grade(upTo(11), {shard});
-      await printedBy(() => mergeIntoCourse(trial.open(), []));
-      expect(listZeros()).to.deep.equal(['u11']);
-    });
-
-    it('takes no early download for a witness, but the same one after the deadline', async () => {
+    it('gets no question before the deadline, and an item after it', async () => {
       clock.setSystemTime(Date.parse(dueOn(0)) - 600_000);
-      await grade(upTo(11));
+      await grade(upTo(11), SAYING_YES);
       expect(findItems()).to.deep.equal([]);
       clock.setSystemTime(Date.parse(dueOn(1)));
       expect(await printedBy(() => reportCourse(trial.open()))).to.include(ITEM);
       expect(listZeros()).to.deep.equal([]);
-      await grade(upTo(11));
-      expect(listZeros()).to.deep.equal(['u11']);
-      const {length} = currentGrades(trial.open()).acts;
-      await grade(upTo(11));
-      expect(currentGrades(trial.open()).acts).to.have.length(length);
     });
 
     it('clears a 0 after an extension, and asks again once that has run out', async () => {
@@ -269,7 +272,7 @@ describe('missing work', () => {
     });
 
     it('keeps its zeros when students join, and gives them none', async () => {
-      await grade(upTo(11));
+      await grade(upTo(11), SAYING_YES);
       listClass(20);
       await printedBy(() => reportCourse(trial.open()));
       await printedBy(() => compactCourse(trial.open()));
@@ -277,31 +280,44 @@ describe('missing work', () => {
       expect(findItems()[0]!.headline).to.equal('8 students have no submission and no 0');
     });
 
-    it('gives no 0 for a code in a reason', async () => {
+    it('keeps its item when a comment or a reason has the code', async () => {
       await grade([0]);
-      const reason = `seen ${findItems()[0]!.code}`;
-      await printedBy(() =>
-        adjustPoints(trial.open(), {student: 'u0', part: '1', points: '0', reason}));
-      expect([findItems(), listZeros()]).to.deep.equal([[], []]);
+      const code = findItems()[0]!.code!;
+      for (const [points, reason] of [['0', `checked ${code}`], ['+1', `${code} is NOT checked`]]) {
+        const printed = await printedBy(() =>
+          adjustPoints(trial.open(), {student: 'u0', part: '1', points, reason}));
+        expect(printed).to.include(ITEM).and.to.not.include('Confirmed');
+      }
+      await printedBy(() => confirmItems(trial.open(), [code]));
+      expect(listZeros()).to.have.length(11);
     });
 
-    it('leaves a 0 after a withdrawal only if the class\'s download has come', async () => {
-      await grade([0]);
+    it('has a code of its own after a withdrawal, and no part in the question', async () => {
+      await grade(upTo(11));
       await printedBy(() => withdrawHandIn(trial.open(), {student: 'u0', lab: '1'}));
+      await grade(upTo(11), SAYING_YES);
       expect(readCell(0)).to.equal(undefined);
-      await grade(upTo(12));
+      expect(findItems()[0]!.text).to.include('You have withdrawn the work of: First0');
+      await trial.confirmMissing();
       expect(readCell(0)).to.equal(0);
     });
 
+    it('is a 0 again if work that came after the 0 is withdrawn', async () => {
+      await grade(upTo(11), SAYING_YES);
+      await grade([11], {at: dueOn(1)});
+      expect(await printedBy(() => withdrawHandIn(trial.open(), {student: 'u11', lab: '1'})))
+        .to.include('Lab 1 now counts as not handed in, with 0 points.');
+    });
+
     it('forgets a student whom it lacked', async () => {
-      await grade(upTo(10));
+      await grade(upTo(10), SAYING_YES);
       await printedBy(() => forgetInCourse(trial.open(), 'u11'));
       expect(JSON.stringify(currentGrades(trial.open()).acts)).to.not.match(/u11|Last11/);
       expect(listZeros()).to.deep.equal(['u10']);
     });
   });
 
-  describe('Moodle\'s worksheet as the witness', () => {
+  describe('in Moodle\'s worksheet', () => {
     beforeEach(() => listClass(4));
 
     /** A student whose status is undefined has no row. */
@@ -323,14 +339,15 @@ describe('missing work', () => {
       return printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
     }
 
-    it('gives 0 for "No submission" alone, and quotes the other states in one item', async () => {
-      listClass(6);
-      const moodle = writeWorksheet([SUBMITTED, NOTHING, REOPENED, 'Keine Abgabe', SUBMITTED]);
-      await grade([0], {moodle});
+    it('asks about "No submission" alone, and quotes the other states in one item', async () => {
+      listClass(7);
+      const moodle = writeWorksheet(
+        [SUBMITTED, NOTHING, REOPENED, 'Keine Abgabe', SUBMITTED, undefined, SUBMITTED]);
+      await grade([0, 6], {moodle, ...SAYING_YES});
       const rows = parse<Record<string, string>>(
         trial.read('results/moodle-worksheet.csv'), {columns: true, bom: true});
       expect(rows.map(row => `${row['Identifier']}: ${row['Grade']}`))
-        .to.deep.equal(['Participant 70: 8', 'Participant 71: 0']);
+        .to.deep.equal(['Participant 70: 8', 'Participant 71: 0', 'Participant 76: 8']);
       const items = findItems('u2');
       expect(items).to.have.length(1);
       expect(items[0]!.text).to.match(/"Reopened", [^:]*reopened[^:]*: First2 /)
@@ -351,22 +368,9 @@ describe('missing work', () => {
       expect(lastLine(await report(statuses))).to.include('Upload ').and.not.include('reopened');
     });
 
-    it('asks again despite a code in a reason, once Moodle has her work', async () => {
-      await grade([0], {moodle: writeWorksheet([SUBMITTED, NOTHING, NOTHING])});
-      const reason = `seen ${findItems()[0]!.code}`;
-      await printedBy(() =>
-        adjustPoints(trial.open(), {student: 'u0', part: '1', points: '0', reason}));
-      expect(await report([SUBMITTED, NOTHING, NOTHING, SUBMITTED])).to.include(ITEM);
-    });
-
-    it('lets no download give a 0 once the lab has a worksheet', async () => {
-      await grade([0, 1, 2], {moodle: writeWorksheet([SUBMITTED, SUBMITTED, SUBMITTED])});
-      await grade([0, 1, 2]);
-      expect(readCell(3)).to.equal(undefined);
-    });
-
     it('keeps graded work and zeros, whatever a later worksheet says', async () => {
       await grade([0, 1], {moodle: writeWorksheet([SUBMITTED, SUBMITTED, NOTHING, NOTHING])});
+      await trial.confirmMissing();
       await report([REOPENED, undefined, undefined, REOPENED]);
       expect(upTo(4).map(readCell)).to.deep.equal([8, 8, 0, 0]);
       expect(findItems('newer submission')).to.deep.equal([]);
@@ -374,20 +378,28 @@ describe('missing work', () => {
         .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
     });
 
-    it('takes a repeated worksheet for a witness once an extension has run out', async () => {
-      const statuses = [SUBMITTED, NOTHING, NOTHING, NOTHING];
+    it('gives no 0 for "overdue", which knows nothing of an extension in the kit', async () => {
+      const statuses = [SUBMITTED, SUBMITTED, SUBMITTED, NOTHING];
       await extend(3);
-      await grade([0], {moodle: writeWorksheet(statuses)});
+      await grade(upTo(3), {moodle: writeWorksheet(statuses)});
       clock.setSystemTime(Date.parse(dueOn(9)));
-      expect(findItems()[0]!.text).to.include('only before the deadline of: First3');
-      await report(statuses);
-      expect(listZeros()).to.deep.equal(['u1', 'u2', 'u3']);
+      expect(lastLine(await report(statuses))).to.not.include('Upload ');
+      await grade(upTo(3), {moodle: writeWorksheet(statuses)});
+      expect(readCell(3)).to.equal(undefined);
+      expect(findItems()[0]!.text).to.include('no sign of any work by: First3');
+    });
+
+    it('takes no folder called Moodle for a fetch', async () => {
+      trial.handIn('Moodle/u0', 8);
+      await trial.grade(1, 'Moodle', {moodle: writeWorksheet([SUBMITTED, NOTHING])});
+      expect(readCell(1)).to.equal(undefined);
     });
 
     it('gives no 0 to a student whose extension it cannot read', async () => {
       const extended = 'No submission - Extension granted until: 20 Brumaire, 11:00 -  - ';
-      await grade([0], {moodle: writeWorksheet([SUBMITTED, NOTHING, NOTHING, extended])});
-      expect(listZeros()).to.deep.equal(['u1', 'u2']);
+      const moodle = writeWorksheet([SUBMITTED, SUBMITTED, NOTHING, extended]);
+      await grade([0, 1], {moodle, ...SAYING_YES});
+      expect(listZeros()).to.deep.equal(['u2']);
       expect(findItems()[0]!.text).to.match(/cannot read[^:]*: First3/);
     });
 
@@ -402,7 +414,9 @@ describe('missing work', () => {
     it('gives no 0 to the declared partner of a student whose attempt is reopened', async () => {
       trial.write('course/pairs.csv', 'id,team\nu1,a\nu2,a\n');
       trial.edit({teams: {'1-3': 'pairs.csv'}});
-      await grade([0], {moodle: writeWorksheet([SUBMITTED, REOPENED, NOTHING, NOTHING])});
+      listClass(5);
+      const moodle = writeWorksheet([SUBMITTED, REOPENED, NOTHING, NOTHING, SUBMITTED]);
+      await grade([0, 4], {moodle, ...SAYING_YES});
       expect(listZeros()).to.deep.equal(['u3']);
     });
   });

@@ -70,6 +70,7 @@ describe('a course that uploads worksheets to the model', () => {
     tickOnEachLook();
     staff = new UploadStaff('worksheet');
     await run('grade');
+    await staff.trial.confirmMissing();
   });
   afterEach(() => {
     sinon.restore();

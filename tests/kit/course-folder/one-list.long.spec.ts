@@ -75,6 +75,8 @@ describe('the list of a course', () => {
     await trial.grade(1, 'lab1');
     await adjust('s103', '1', '+1');
     await adjust('s102', '1', '+1', 'checked 217b55');
+    trial.write('course/results/journal.jsonl',
+      trial.read('results/journal.jsonl').replace(/"schema":13(?=.*217b55)/, '"schema":9'));
     expect(status()).to.match(/s103 \[\w{6}\]/).and.not.match(/s102 \[\w{6}\]/);
   });
 

@@ -48,6 +48,7 @@ describe('a mark', () => {
     minute = 10;
     clock = tickOnEachLook();
     trial = await makeGradedTrial();
+    await trial.confirmMissing();
   });
   afterEach(() => {
     sinon.restore();
@@ -111,6 +112,7 @@ describe('a mark', () => {
     await adjust('cleo', '+2');
     trial.write('lab1/s101/replication.ts', '// 6 with lab 3\n');
     await gradeAgain('s101', 3);
+    await trial.confirmMissing();
     expect(await gradeAgain('s101')).to.include('Upload');
     trial.corrections[1] = 1;
     expect(await trial.regrade()).to.include('Upload');

@@ -1,7 +1,8 @@
 /** The reach of the policy's entries, a roster's excuses and a withdrawal. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
@@ -41,9 +42,8 @@ describe('the reach of a setting', () => {
     return course.grade(lab, download, {at: handedInOn(day), ...given});
   }
 
-  function confirm(student: string) {
-    const reason = `checked ${/has 9 \[(\w{6})]/.exec(status())![1]}`;
-    return printedBy(() => adjustPoints(course.open(), {student, part: '1', points: '0', reason}));
+  function confirm() {
+    return printedBy(() => confirmItems(course.open(), [/has 9 \[(\w{6})]/.exec(status())![1]!]));
   }
 
   describe('under an id that is also a later pair\'s folder', () => {
@@ -54,13 +54,13 @@ describe('the reach of a setting', () => {
 
     it('is that student, for an override, a hold and an excuse', () => {
       course.edit({students: {s100: {...OVERRIDE, held: 'a talk', excused: [1]}}});
-      expect(totals()).to.deep.equal([3, 14, 0]);
+      expect(totals()).to.deep.equal([3, 14, undefined]);
       expect(students().map(({isHeld}) => isHeld)).to.deep.equal([true, false, false]);
     });
 
     it('forgives no lateness of the partner\'s own work', () => {
       course.edit({students: {s100: {excusedDays: 1, labs: {1: {extraDays: 1}}}}});
-      expect(totals()).to.deep.equal([14, 14, 0]);
+      expect(totals()).to.deep.equal([14, 14, undefined]);
     });
   });
 
@@ -69,7 +69,7 @@ describe('the reach of a setting', () => {
 
     it('includes the partner, who is listed until she has the entry too', () => {
       course.edit({students: {s100: OVERRIDE}});
-      expect(totals()).to.deep.equal([3, 3, 0]);
+      expect(totals()).to.deep.equal([3, 3, undefined]);
       expect(status()).to.match(/also reaches .*: Ben Moog \(s101\) \(the override of s100\)/);
       course.edit({students: {s100: OVERRIDE, s101: OVERRIDE}});
       expect(status()).not.to.include('also reaches');
@@ -79,7 +79,7 @@ describe('the reach of a setting', () => {
       await grade(2, {'s100+s101': 8}, undefined, 1);
       const entry = {alone: true, held: 'a talk', excused: [1], labs: {2: {extraDays: 1}}};
       course.edit({students: {s100: entry}});
-      expect(totals()).to.deep.equal([8, 16, 0]);
+      expect(totals()).to.deep.equal([8, 16, undefined]);
       expect(students().map(({isHeld}) => isHeld)).to.deep.equal([true, false, false]);
       expect(status()).not.to.include('also reaches');
     });
@@ -92,7 +92,7 @@ describe('the reach of a setting', () => {
     it('gives each partner the override that is hers alone', () => {
       const own = {alone: true, override: {points: 5, why: 'her own exam'}};
       course.edit({students: {s100: OVERRIDE, s101: own}});
-      expect(totals()).to.deep.equal([3, 5, 0]);
+      expect(totals()).to.deep.equal([3, 5, undefined]);
     });
   });
 
@@ -137,7 +137,7 @@ describe('the reach of a setting', () => {
       await grade(1, {otters: 6}, 'file,id\notters,s100\n');
       await withdraw('s100');
       await grade(1, {otters: 6}, `file,id\n${members.map(id => `otters,${id}\n`).join('')}`);
-      expect(totals()).to.deep.equal([0, 0, 0]);
+      expect(totals()).to.deep.equal([undefined, undefined, undefined]);
     });
   }
 
@@ -145,14 +145,14 @@ describe('the reach of a setting', () => {
     await grade(1, {'s100+s101': 6});
     await grade(1, {'s101+s102': 6});
     await withdraw('s100');
-    expect(totals()).to.deep.equal([0, 0, 6]);
+    expect(totals()).to.deep.equal([undefined, undefined, 6]);
   });
 
   it('tells apart two students\' folders that differ only in case', async () => {
     await grade(1, {kim: 6}, 'file,id\nkim,s100\n');
     await grade(1, {Kim: 5}, 'file,id\nKim,s101\n');
     course.edit({students: {kim: OVERRIDE}});
-    expect(totals()).to.deep.equal([3, 5, 0]);
+    expect(totals()).to.deep.equal([3, 5, undefined]);
   });
 
   it('passes an extension under a former team\'s name to a new partner', async () => {
@@ -170,15 +170,15 @@ describe('the reach of a setting', () => {
     });
 
     it('ends for all members with one undo', async () => {
-      expect(totals()).to.deep.equal([8, 8, 0]);
+      expect(totals()).to.deep.equal([8, 8, undefined]);
       expect(await printedBy(() => undoInCourse(course.open()))).to.match(/Ada .*, Ben .* by 3/);
-      expect(totals()).to.deep.equal([6, 6, 0]);
+      expect(totals()).to.deep.equal([6, 6, undefined]);
     });
 
     for (const id of ['s100', 's101']) {
       it(`stays with the partner if ${id} is forgotten`, async () => {
         await printedBy(() => forgetInCourse(course.open(), id));
-        expect(totals()).to.deep.equal([8, 0, 0]);
+        expect(totals()).to.deep.equal([8, undefined, undefined]);
         expect(course.read('results/journal.jsonl')).not.to.include(id);
       });
     }
@@ -189,7 +189,7 @@ describe('the reach of a setting', () => {
     const listed = 'Ben Moog (s101) has 4 in lab 1, and Ada Lovelace (s100) has 9';
     expect(await grade(1, {s100: 9})).to.include(listed).and.include('before you upload');
     expect(status()).to.include(listed);
-    await confirm('s100');
+    await confirm();
     expect(status()).not.to.include(listed);
   });
 
@@ -213,7 +213,7 @@ describe('the reach of a setting', () => {
       expect(printed).to.include('Check course status before you upload');
       await withdraw('otters', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
       expect(status()).not.to.include('different work');
-      expect(totals()).to.deep.equal([9, 9, 0]);
+      expect(totals()).to.deep.equal([9, 9, undefined]);
     });
 
     it('lists only each member\'s last upload', async () => {
@@ -234,7 +234,7 @@ describe('the reach of a setting', () => {
       expect(status()).not.to.include('different work');
       await grade(1, {s101: 9});
       expect(status()).to.match(/different work.*puts no grade in doubt/);
-      expect(totals()).to.deep.equal([9, 9, 0]);
+      expect(totals()).to.deep.equal([9, 9, undefined]);
     });
   });
 });

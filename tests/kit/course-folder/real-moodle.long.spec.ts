@@ -173,6 +173,8 @@ describe('a course on a real Moodle', () => {
     it('writes no grade that an import has overridden', async () => {
       course.handIn('in/Ada Lindqvist_48_assignsubmission_file', 10);
       await course.grade(1, 'in', {moodle: realFile('overridden-worksheet.csv')});
+      await course.confirmAbsentees(1);
+      await course.reportReal(1, 'overridden-worksheet.csv');
       expect(course.readUpload()).to.deep.equal({noor: '0'});
       expect(course.readStatus()).to.match(/lets nobody change the grade of: Ada.*"Overridden"/);
       await printedBy(() => reportCourse(course.open()));
@@ -221,6 +223,8 @@ describe('a course on a real Moodle', () => {
       await course.gradeReal(1, 'one-group.zip', 'one-group-worksheet.csv');
       expect(course.readUpload()).to.deep.equal({ada: '5.6', zoe: '0'});
       expect(currentGrades(course.open()).grades.filter(({missed}) => missed)).to.have.length(1);
+      await course.reportReal(1, 'one-group-worksheet-all.csv');
+      await course.confirmAbsentees(1);
       await course.reportReal(1, 'one-group-worksheet-all.csv');
       expect(course.readUpload()).to.include({kim1: '0'}).and.not.have.property('kim2');
       expect(course.readStatus()).to.include('"Submitted for grading" for: Kim Lee (kim2@');

@@ -6,15 +6,18 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {findAbsentees} from '../../../harness/instructor/commands/missing-work';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import type {Taken} from '../../../harness/instructor/intake/submission';
 import type {SubmissionFound} from '../../../harness/instructor/model/found';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab} from '../grade/run/made-grades';
 import {readLines} from './platform-models';
-import {gradeWithFake, printedBy, TrialCourse} from './trial-course';
+import {gradeWithFake, printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const REAL_FOLDER = path.join(__dirname, 'moodle-4.5.6');
 
@@ -40,7 +43,6 @@ export class MoodleCourse extends TrialCourse {
       ...settings,
     });
     this.reports = ['csv'];
-    this.checksDownloads = true;
     this.listClass('participants.csv');
   }
 
@@ -48,16 +50,27 @@ export class MoodleCourse extends TrialCourse {
     fs.copyFileSync(realFile(name), path.join(this.folder, 'students.csv'));
   }
 
-  /** Unlike `grade`, this leaves the checks of a download on. */
-  gradeReal(lab: number, zip: string, worksheet?: string): Promise<string> {
+  /** Unlike `grade`, this leaves the checks of a download on, and gives the absentees 0. */
+  async gradeReal(lab: number, zip: string, worksheet?: string): Promise<string> {
     const request = {
-      labs: String(lab), download: realFile(zip),
+      labs: String(lab), download: realFile(zip), ...SAYING_YES,
       ...worksheet !== undefined && {moodle: realFile(worksheet)},
     };
     const judge = (taken: Taken): Partial<SubmissionFound> =>
       ({labs: [foundLab(lab, countTenths(taken, lab), {checksum: checksumOf(taken.digest)})]});
-    return printedBy(() =>
+    const grade = (): Promise<string> => printedBy(() =>
       gradeCourse(this.open(), request, setup => gradeWithFake(setup, {}, judge)));
+    const printed = await grade();
+    // A single submission gets no question, and the worksheet must be given again for the zeros.
+    const isSingle = printed.startsWith('1 submission ');
+    return isSingle && await this.confirmAbsentees(lab) ? grade() : printed;
+  }
+
+  /** Gives 0 to those of whose work the kit has no sign, and tells if there were any. */
+  async confirmAbsentees(lab: number): Promise<boolean> {
+    const absentees = findAbsentees(lab, currentGrades(this.open()));
+    if (absentees !== undefined) await printedBy(() => confirmItems(this.open(), [absentees.code]));
+    return absentees !== undefined;
   }
 
   reportReal(lab: number, worksheet: string): Promise<string> {

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {listWithCount} from '../../../harness/instructor/exams/counted-points';
@@ -80,7 +81,7 @@ describe('in a course,', () => {
     }
     await trial.grade(1, 'lab', {roster: trial.write('r.csv', 'file,id\ndan,s103')});
     expect(trial.gradebook())
-      .to.deep.equal({s100: '8,,,8', s101: '8,,,8', s102: ',,,', s103: ',,,', s104: '0,,,0'});
+      .to.deep.equal({s100: '8,,,8', s101: '8,,,8', s102: ',,,', s103: ',,,', s104: ',,,'});
     expect(status()).to.include('2 submissions, refused in lab 1: dan, s102');
   });
 
@@ -155,7 +156,7 @@ describe('in a course,', () => {
     async function confirm(words: string): Promise<void> {
       const before = trial.gradebook();
       const line = statusLines(trial.open()).find(text => text.includes(words));
-      await adjust('0', `checked ${/\[(\w+)\]/.exec(line!)![1]}`);
+      await printedBy(() => confirmItems(trial.open(), [/\[(\w+)\]/.exec(line!)![1]!]));
       expect(status()).not.to.include(words);
       expect(trial.gradebook()).to.deep.equal(before);
     }

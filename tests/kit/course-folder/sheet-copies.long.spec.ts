@@ -92,6 +92,7 @@ describe('a sheet that lacks values which it has given', () => {
   });
 
   it('lists a corrected value that stays, however the other file grows', async () => {
+    await trial.confirmMissing();
     const other = sheet.copyTo('kim.csv');
     await sheet.set('s100', {[REVIEW]: '2'}).give();
     expect(await other.set('s102', {[REVIEW]: '1'}).give()).to.match(/: 1 cell.*you upload/);

@@ -198,6 +198,7 @@ describe('the way in which work arrives', () => {
 
     it('allow the upload if the better one counts', async () => {
       await give(upload(ADA, 2));
+      await course.confirmMissing();
       expect(await give(upload(ADA, 2), upload(BEN, 9))).to.match(/Upload /);
       expect(status()).to.match(/the best one counts.*puts no grade in doubt/);
     });

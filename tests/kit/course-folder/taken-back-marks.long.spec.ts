@@ -31,6 +31,7 @@ describe('after an upload,', () => {
   async function begin(route: Route): Promise<void> {
     staff = new UploadStaff(route);
     await run('grade');
+    await staff.trial.confirmMissing();
     if (route === 'worksheet') await run('report');
     staff.upload(1);
     expect([read(ADA), read(CLEO)]).to.deep.equal(['5', '0']);
@@ -136,7 +137,8 @@ describe('after an upload,', () => {
     it('is replaced after a change that was undone, until lab 1 is reported', async () => {
       await run('adjust', BEN);
       await run('undo');
-      expect(await run('grade', ADA, 2)).to.not.include('without');
+      expect(await run('grade', ADA, 2) + await staff.trial.confirmMissing())
+        .to.not.include('without');
       expect(await run('report', ADA, 1)).to.include('(without the unchanged lab 2)');
       expect(await run('report', ADA, 2)).to.include(OMITS);
     });
@@ -198,7 +200,9 @@ describe('after an upload,', () => {
 
   it('an empty cell that would clear a partner\'s mark is a doubt', async () => {
     staff = new UploadStaff('Canvas with a group');
-    await upload('grade', CLEO);
+    await run('grade', CLEO);
+    await staff.trial.confirmMissing();
+    staff.upload(1);
     staff.markOnPlatform(BEN, 'lab 1', '6.5');
     staff.trial.write('course/students.csv',
       staff.platform.exportCanvas().replace('Raft,6.50', 'Raft,0.00'));

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
-import {printedBy, TrialCourse} from './trial-course';
+import {printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const PAIR = 'id,team\ns100,Otters\ns101,Otters\n';
 
@@ -21,7 +21,7 @@ describe('a slip in a file of teams', () => {
     course.write('course/pairs.csv', teams);
     course.handIn('lab/s100', 8);
     course.handIn('lab/s102', 7);
-    return course.grade(1, 'lab');
+    return course.grade(1, 'lab', SAYING_YES);
   }
 
   const slips = [

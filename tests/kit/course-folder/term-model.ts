@@ -62,15 +62,7 @@ export class TermModel {
   private settled: readonly ModelAct[] = [];
   private readonly keptDays = new Map<string, number>();
 
-  /** All labs are overdue, so a lab is 0 points once anybody was graded in it. */
-  cell(who: number, lab: number): number | undefined {
-    return this.points(who, lab) ?? (this.isGraded(lab) ? 0 : undefined);
-  }
-
-  isGraded(lab: number): boolean {
-    return this.acts(lab).some(({type}) => type === 'grade');
-  }
-
+  /** Staff confirm no missing work in these terms, so it has no points. */
   points(who: number, lab: number): number | undefined {
     const own = this.handedIn(who, lab);
     const given = this.acts(lab).flatMap(act =>

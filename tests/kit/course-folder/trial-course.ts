@@ -43,6 +43,9 @@ type Row = Record<string, string>;
 type Corrections = Readonly<Record<number, number>>;
 type Judge = (taken: Taken, labs: readonly number[]) => Partial<SubmissionFound>;
 
+/** With this in a request, staff say yes to the question about zeros. */
+export const SAYING_YES = {ask: (): Promise<boolean> => Promise.resolve(true)} as const;
+
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
 export const LABS = [1, 2, 3] as const;
 
@@ -167,8 +170,6 @@ export class TrialCourse {
    */
   reports: readonly string[] = [];
   judge?: Judge;
-  /** If false, even one student's folder witnesses that the others have handed in nothing. */
-  checksDownloads = false;
 
   /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
   constructor(settings: object = {}) {
@@ -221,6 +222,13 @@ export class TrialCourse {
     const request = {labs: String(lab), download: this.at(download), ...UNCHECKED, ...more};
     return printedBy(() => gradeCourse(this.open(), request, setup =>
       gradeWithFake(setup, this.corrections, this.judge)));
+  }
+
+  /** Grades, and then confirms all missing work. Returns what both commands have printed. */
+  async gradeWithZeros(
+    lab: number, download: string, more: Partial<GradeRequest> = {},
+  ): Promise<string> {
+    return await this.grade(lab, download, more) + await this.confirmMissing();
   }
 
   regrade(more: RegradeRequest = {}): Promise<string> {

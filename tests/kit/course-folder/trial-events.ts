@@ -29,6 +29,7 @@ export class EventStaff {
   private commandCount = 0;
   private edition = 1;
   private lastLine = '';
+  private answer: TermEvent['answer'];
   private readonly excusedLabsById: Record<string, readonly number[]> = {};
   /** The platform has these, by student and lab. */
   private readonly works = new Map<string, Work>();
@@ -61,6 +62,7 @@ export class EventStaff {
     const {type, lab, extraDays} = event;
     const who = event.who % this.size;
     this.day += event.wait;
+    this.answer = event.answer;
     switch (type) {
       case 'mailed file':
         return this.gradeMailedFile(who, lab);
@@ -73,6 +75,9 @@ export class EventStaff {
       }
       case 'excuse':
         return this.excuse(who, lab);
+      case 'excuse by command':
+        await this.run('excuse', idOf(who), String(lab));
+        return {type: 'excuse', who, lab};
       case 'namesake':
         this.files.names[this.size] = this.files.names[who]!;
         return this.enrol();
@@ -130,8 +135,8 @@ export class EventStaff {
 
   private async type(words: readonly string[]): Promise<string> {
     this.commandCount++;
-    const {code, out, err} =
-      await this.kit.flotilla(['course', ...words], {now: this.now, edition: this.edition});
+    const {now, edition, answer} = this;
+    const {code, out, err} = await this.kit.flotilla(['course', ...words], {now, edition, answer});
     if (code === 2) throw new RefusedCommand(err);
     // A merge ends with 1 while a download has ungraded work, as after --only.
     if (code !== 0 && !(code === 1 && words[0] === 'merge')) {
@@ -194,7 +199,7 @@ export class EventStaff {
     const works = this.listWorks(event);
     const senders = works.map(({who}) => who);
     const name = `download-${this.commandCount}`;
-    this.diary.push(`${name} has ${senders.map(idOf).join(' ')}`);
+    this.diary.push(`${name} has ${senders.map(idOf).join(' ')}; answer: ${event.answer}`);
     const {options, stateByStudent} = this.writeLists(name, event, works);
     const words = ['grade', String(lab), this.files.writeDownload(name, works), ...options];
     const isPartial = type === 'download with --only';
@@ -208,6 +213,7 @@ export class EventStaff {
     return {
       type: 'download', day: this.day, lab, senders, stateByStudent,
       graded: isPartial ? senders.slice(0, 1) : senders, isAnonymous: this.files.hidesNames(lab),
+      saysYes: event.answer === 'yes' && !isPartial && type !== 'download in shards',
     };
   }
 

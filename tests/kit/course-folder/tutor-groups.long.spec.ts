@@ -91,7 +91,7 @@ describe('a change of tutor group in the class list', () => {
     course.handIn(`lab1/${ADA}+${idOf(1)}`, 10, {day: 5});
     await course.grade(1, 'lab1');
     await gradeFridaysHandIn(2);
-    expect(course.gradebook()[idOf(1)]).to.equal('10,0,,10');
+    expect(course.gradebook()[idOf(1)]).to.equal('10,,,10');
   });
 
   it('shows in the progress of a grading, as does an extension', async () => {

@@ -10,7 +10,7 @@ import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {describeMatter} from '../../../harness/instructor/reports/matters';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {handedInOn, printedBy, TrialCourse} from './trial-course';
+import {handedInOn, printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const UPLOAD = /\. Upload \S*canvas\.csv/;
 const ONE_DOUBT = '1 item can still change a grade. Check course status before you upload';
@@ -50,7 +50,7 @@ describe('a doubt in a course', () => {
       trial.write(`one/${name}_9001_log.ts`, '// 8\n');
     }
     trial.write('one/ashcleo_4102_9002_log.ts', '// 7\n');
-    return trial.grade(1, 'one');
+    return trial.grade(1, 'one', SAYING_YES);
   }
 
   it('is in the last line, the status and the page, until it is confirmed', async () => {
@@ -75,12 +75,6 @@ describe('a doubt in a course', () => {
     await confirm(listCodes());
     trial.write('one/roedan_LATE_4103_9003_log.ts', '// 6\n');
     expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
-  });
-
-  it('can still be confirmed with course adjust', async () => {
-    await gradeLatePair();
-    const request = {student: 's102', part: '1', points: '0', reason: `checked ${listCodes()[0]}`};
-    expect(await printedBy(() => adjustPoints(trial.open(), request))).to.match(UPLOAD);
   });
 
   it('stays if one of the codes is unknown', async () => {
@@ -119,7 +113,7 @@ describe('a doubt in a course', () => {
 
   it('is raised by a partner who may be missing', async () => {
     trial.write('one/otters_4100_90001_log.ts', '// 8\n');
-    expect(await trial.grade(1, 'one', {at: handedInOn(0)})).to.include(ONE_DOUBT);
+    expect(await trial.gradeWithZeros(1, 'one', {at: handedInOn(0)})).to.include(ONE_DOUBT);
     expect(listCodes()).to.have.length(1);
     expect(await confirm(listCodes())).to.match(UPLOAD);
   });
@@ -127,7 +121,7 @@ describe('a doubt in a course', () => {
   it('is raised by a line of a list that matches nobody, but not by a list to come', async () => {
     trial.edit({quiz: {points: 10, file: 'exam.csv'}});
     trial.handIn('one/s100', 8);
-    expect(await trial.grade(1, 'one')).to.match(UPLOAD);
+    expect(await trial.gradeWithZeros(1, 'one')).to.match(UPLOAD);
     trial.write('course/exam.csv', 'name,right,questions\nAda Lovelance,8,10\n');
     expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
     expect(await confirm(listCodes())).to.match(UPLOAD);

@@ -17,6 +17,8 @@ interface Download {
   /** Moodle's worksheet says this about the students without files. */
   readonly stateByStudent?: ReadonlyMap<number, RowState> | undefined;
   readonly isAnonymous?: boolean;
+  /** Staff grade the whole download at a terminal, and say yes if the kit asks. */
+  readonly saysYes?: boolean;
 }
 
 export type Fact =
@@ -27,7 +29,8 @@ export type Fact =
   /** Staff have confirmed every item that had a code. */
   | {readonly type: 'confirmation'; readonly day: number};
 
-type Source = 'worksheet' | 'download' | 'confirmation';
+/** These terms have no fetch, and no file is a witness. */
+type Source = 'answer' | 'confirmation';
 
 /** A source means that the cell must be 0. 'no witness' means that only a witness is lacking. */
 export type Verdict = Source | 'either' | 'no witness' | 'not missing';
@@ -45,6 +48,11 @@ class LabModel {
   private readonly graded = new Set<number>();
   /** These have uploaded, whether or not it was graded. */
   private readonly senders = new Set<number>();
+  /** These have uploaded in any lab. */
+  private readonly sendersOfTerm = new Set<number>();
+  /** Each student has the states of all her rows, the newest last. */
+  private readonly statesByStudent = new Map<number, readonly RowState[]>();
+  private hasWorksheet = false;
   private readonly excused = new Set<number>();
   private readonly extendedDayByStudent = new Map<number, number>();
   private isAnonymous = false;
@@ -55,6 +63,7 @@ class LabModel {
   }
 
   add(fact: Fact): void {
+    if (fact.type === 'download') for (const who of fact.senders) this.sendersOfTerm.add(who);
     if (fact.type === 'enrolment') this.size++;
     else if (fact.type === 'confirmation') this.addConfirmation(fact.day);
     else if (fact.lab !== this.lab) return;
@@ -82,24 +91,33 @@ class LabModel {
     return this.teamOf(who).some(member => this.senders.has(member));
   }
 
-  private addDownload({day, senders, graded, stateByStudent, isAnonymous}: Download): void {
+  private addDownload(download: Download): void {
+    const {day, senders, graded, stateByStudent, isAnonymous, saysYes} = download;
     for (const who of senders) this.senders.add(who);
     for (const who of graded) this.graded.add(who);
     this.isAnonymous ||= isAnonymous === true;
-    const present = senders.flatMap(who => this.teamOf(who));
-    const absent = [...Array(this.size).keys()].filter(who => !present.includes(who));
-    if (stateByStudent !== undefined) {
-      const hasWord = (who: number): boolean => stateByStudent.get(who) === 'No submission';
-      for (const who of absent.filter(hasWord)) {
-        this.addWitness({who, day, source: 'worksheet'}, this.teamOf(who).every(hasWord));
-      }
-      return;
+    this.hasWorksheet ||= stateByStudent !== undefined;
+    for (const [who, state] of stateByStudent ?? []) {
+      if (state !== 'no row') this.statesByStudent.set(who, [...this.listStates(who), state]);
     }
-    const due = this.listDue(day);
-    const lacking = due.filter(who => absent.includes(who));
-    if (senders.length < 2 || lacking.length > Math.max(2, due.length / 4)) return;
-    const hasSeveralListed = senders.filter(who => who < this.size).length > 1;
-    for (const who of absent) this.addWitness({who, day, source: 'download'}, hasSeveralListed);
+    const hasStranger = [...this.sendersOfTerm].some(who => who >= this.size);
+    if (saysYes !== true || senders.length < 2 || hasStranger) return;
+    for (const who of this.listDue(day)) this.addAnswer(who, day);
+  }
+
+  /** A yes covers only the students of whose work there is no sign. */
+  private addAnswer(who: number, day: number): void {
+    const team = this.teamOf(who);
+    const isEmpty = (state: RowState): boolean => state === 'No submission';
+    const newest = team.flatMap(member => this.listStates(member).slice(-1));
+    if (!newest.every(isEmpty) || this.hasWorksheet && newest.length === 0) return;
+    const hasOwnRow = !this.hasWorksheet || this.listStates(who).length > 0;
+    const wasAlwaysEmpty = team.flatMap(member => this.listStates(member)).every(isEmpty);
+    this.addWitness({who, day, source: 'answer'}, hasOwnRow && wasAlwaysEmpty);
+  }
+
+  private listStates(who: number): readonly RowState[] {
+    return this.statesByStudent.get(who) ?? [];
   }
 
   /** The item of a lab that was never graded gives no 0. */

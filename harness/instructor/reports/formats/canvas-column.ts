@@ -115,7 +115,7 @@ function hasArrived(cell: Cell): boolean {
 
 function advise(differing: readonly Cell[], {lab}: CanvasColumn): string {
   const toKeep = lab !== undefined && differing.some(hasExcuse)
-    ? `To excuse a student, add "ID": {"excused": [${lab}]} to the students in course.json or ` +
-      'the policy' : 'To keep a mark, adjust the points';
+    ? `To excuse a student, run course excuse ID ${lab}, or add "ID": {"excused": [${lab}]} to ` +
+      'the policy\'s students' : 'To keep a mark, adjust the points';
   return `${toKeep}. Otherwise correct these cells in Canvas, and export the gradebook again`;
 }

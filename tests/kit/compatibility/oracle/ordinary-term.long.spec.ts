@@ -37,14 +37,14 @@ const SETTINGS: readonly Setting[] = [
   {...CLASS, platform: 'Moodle without a worksheet', times: 'nothing', lateRule: 'none'},
 ];
 
-/** After each event, staff confirm what they must to get the advice to upload. */
+/** Staff say yes to the question about zeros, and confirm what else they must for an upload. */
 function runTerm(kit: KitProcess, setting: Setting): Promise<Effort> {
   return withEventStaff(kit, setting, async staff => {
     let codeCount = 0;
     const advisedDays: number[] = [];
     const points: string[] = [];
     for (const event of EVENTS) {
-      await staff.take(event);
+      await staff.take({...event, answer: 'yes'});
       if (event.type === 'extension') continue;
       if (!staff.isUploadAdvised) codeCount += (await staff.confirmAll()).length;
       if (staff.isUploadAdvised) advisedDays.push(staff.day);

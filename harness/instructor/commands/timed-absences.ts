@@ -1,46 +1,28 @@
 /**
- * Adds to a course's grading whom its download lacks, if it is a download of the class.
+ * Adds to a course's grading the students whom its roster gives a time, but its download lacks.
  *
- * Promises: it looks at the whole download, so --only and --shard store the same. A lab that has a
- * worksheet from Moodle gets no such witness, because Moodle leaves students out of its downloads.
- * Read next: points/witnesses.ts; points/class-download.ts.
+ * Such a student has probably handed in, so the question about zeros leaves her out.
+ * Promises: it looks at the whole download, so --only and --shard store the same.
+ * Read next: missing-work.ts.
  */
-import type {ClassOptions} from '../grader/grade-class';
 import {stemOf} from '../intake/open-file-tree';
 import type {Absence, ActLine} from '../journal/acts';
 import type {Member} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
-import {listWorksheets} from '../journal/worksheets';
 import {referToPerson} from '../people/find-student';
 import type {Person} from '../people/register';
-import {isOfClass} from '../points/class-download';
 import type {ClassGrades} from '../points/class-grades';
-import {joinSettings} from '../points/settle';
 import {foreseeRun} from './coming-run';
 import type {ComingRun} from './coming-run';
 import type {Setup} from './grade-setup';
-import {bringsWitness} from './missing-work';
-
-interface Download extends ComingRun {
-  readonly atMs: number;
-}
 
 /** @param grades are those before the grading, with today's class list and policy. */
-export function withWitness(setup: Setup, grades: ClassGrades): ClassOptions {
-  const {run, files} = setup;
-  if (run.act?.type !== 'grade') return run;
+export function withTimedAbsences(act: ActLine, setup: Setup, grades: ClassGrades): ActLine {
+  if (act.type !== 'grade') return act;
   const members = classListsIn(grades.people.runs).at(-1)?.members ?? [];
-  const download = {...foreseeRun(setup, members), atMs: Date.parse(run.act.at)};
-  const hasWorksheet = (files.moodle ?? run.act.worksheet) !== undefined;
-  const labs = run.act.labs
-    .filter(lab => !hasWorksheet && listWorksheets(grades.acts, lab).length === 0);
-  const absences = labs.flatMap(lab => findAbsence(lab, download, grades) ?? []);
-  const timedAbsences = labs.flatMap(lab => findTimedAbsence(lab, setup, members, grades) ?? []);
-  const act: ActLine = {
-    ...run.act, ...absences.length > 0 && {absences},
-    ...timedAbsences.length > 0 && {timedAbsences},
-  };
-  return {...run, act, bringsWitness: bringsWitness(act, grades)};
+  const timedAbsences =
+    act.labs.flatMap(lab => findTimedAbsence(lab, setup, members, grades) ?? []);
+  return timedAbsences.length === 0 ? act : {...act, timedAbsences};
 }
 
 /** A roster's line with a time but no files is matched to students as if its files had come. */
@@ -86,31 +68,4 @@ function listOwners(
     coming.behind(member, classList).map(owner => [owner, listedByName.get(member.name)])));
   return senders.map(member =>
     coming.ownersBehind(member, line, [lab]).flatMap(owner => listedByOwner.get(owner) ?? []));
-}
-
-function findAbsence(lab: number, download: Download, grades: ClassGrades): Absence | undefined {
-  const {people} = grades;
-  const present = new Set<Person>();
-  let senderCount = 0;
-  for (const owners of listOwners(lab, download, grades)) {
-    if (owners.some(owner => !present.has(owner))) senderCount++;
-    for (const owner of owners) present.add(owner);
-  }
-  const due = listDue(lab, download, grades);
-  const lacking = due.filter(person => !present.has(person));
-  const counts = {senderCount, dueCount: due.length, lackingCount: lacking.length};
-  if (due.length === 0 || !isOfClass(counts)) return undefined;
-  return {lab, who: lacking.map(person => referToPerson(person, people, lab))};
-}
-
-/** The roster that comes with the download may excuse students too. */
-function listDue(lab: number, {line, atMs}: Download, grades: ClassGrades): readonly Person[] {
-  const {people, reach} = grades;
-  const excused = new Set(line.members.filter(member => member.excused?.includes(lab))
-    .flatMap(member => people.behind(member, line)));
-  return people.standings
-    .filter(({person}) => !joinSettings(reach.settingsFor(person)).excused?.includes(lab))
-    .filter(standing => grades.findDeadlineMs(standing, lab) < atMs)
-    .map(({person}) => person)
-    .filter(person => !people.isUnlisted(person) && !excused.has(person));
 }
