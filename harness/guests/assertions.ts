@@ -6,13 +6,12 @@
  * Read next: scenario/failed-assertion.ts; direct/direct-guest.ts; scenario/mocha-bridge.ts.
  */
 import {isOfPackage} from '../host/of-package';
+import {parseStack} from '../host/stack-frames';
 import {path, root, scripts} from '../host/surroundings';
 import type {Comparison, Fact} from '../world/lab-failure';
 
 /** Sinon's error has the second name. */
 const ERROR_NAMES = ['AssertionError', 'AssertError'];
-/** This captures the file and the line in '    at body (/kit/tests/my.spec.ts:12:5)'. */
-const FRAME = /^\s+at (?:async )?(?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d+\)?$/;
 const HARNESS = path.join(root, 'harness', path.sep);
 /** Sinon colours the arguments in its messages. */
 const COLOUR = /\u001b\[[\d;]*m/g;
@@ -144,10 +143,8 @@ function onOneLine(text: string): string {
 
 /** Finds the innermost line of an error's stack that is neither a package's nor the harness's. */
 export function findAssertingLine({stack = ''}: Error): {file: string; line: number} | undefined {
-  for (const frame of scripts.mapStack(stack).split('\n')) {
-    const [, file, line] = FRAME.exec(frame) ?? [];
-    if (file === undefined || isOfPackage(file) || file.startsWith(HARNESS)) continue;
-    return {file, line: Number(line)};
+  for (const {file, line} of parseStack(scripts.mapStack(stack))) {
+    if (!isOfPackage(file) && !file.startsWith(HARNESS)) return {file, line};
   }
   return undefined;
 }

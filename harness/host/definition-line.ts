@@ -42,7 +42,7 @@ export function definitionLine(file: string, name: string): number | null {
   const definition = `(function\\*?|const|let|class)\\s+${name}\\b`;
   const places = [
     new RegExp(`^(export\\s+)?(default\\s+)?(async\\s+)?${definition}`),
-    new RegExp(`^\\s*((async|get|public)\\s+)*${name}\\s*\\([^;]*$`),
+    new RegExp(`^\\s*((async|get|public|private|protected)\\s+)*#?${name}\\s*\\([^;]*$`),
     // Within a function, where a variable may also have the name of a method.
     new RegExp(`\\b${definition}`),
   ];

@@ -11,6 +11,8 @@ import {definitionLine, sourcesOfModule} from './definition-line';
 import type {ContractError} from './guest';
 import {isSolutionName} from './joined-exports';
 import {LoadRefused} from './load-refusals';
+import {isStackLine, parseFrame, parseStack, withoutCompilerHelpers} from './stack-frames';
+import type {StackFrame} from './stack-frames';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';
 import type {ExceededLimit} from './work-limit';
@@ -202,20 +204,12 @@ function isOfJson({name, isOfJson: says}: NamedError): boolean {
 
 interface Frame {readonly file: string; readonly line: number; readonly text: string}
 
-/** '    at RaftLog.append (/a/folder/skeleton/log.ts:61:12)': name, file, line. */
-const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
-
 /** The frames of a V8 stack that lie in the student's files, innermost first. */
 export function studentFrames(stack: string, spec: BoxSpec, most = FRAMES_SHOWN): readonly Frame[] {
   const sources = studentSources(spec);
-  const frames: Frame[] = [];
-  for (const text of scripts.mapStack(stack).split('\n')) {
-    const frame = frameOf(text, sources);
-    if (frame === undefined) continue;
-    frames.push(frame);
-    if (frames.length === most) break;
-  }
-  return frames;
+  return parseStack(scripts.mapStack(stack))
+    .flatMap(frame => frameOf(frame, sources) ?? [])
+    .slice(0, most);
 }
 
 /**
@@ -227,26 +221,24 @@ export function cleanStacks(text: string, spec: BoxSpec): string {
   if (!printed.includes('\n    at ')) return printed;
   const sources = studentSources(spec);
   const lines: string[] = [];
-  for (const line of printed.split('\n')) {
-    if (!/^\s+at .*(:\d+:\d+\)?( \{)?|\(<anonymous>\))$/.test(line)) {
-      lines.push(line);
-      continue;
-    }
-    const frame = frameOf(line.replace(/ \{$/, ''), sources);
+  for (const line of withoutCompilerHelpers(printed.split('\n'))) {
+    // An error's properties begin on the line of its last frame.
+    const parsed = isStackLine(line) ? parseFrame(line.replace(/ \{$/, '')) : undefined;
+    const isBuiltIn = isStackLine(line) && line.endsWith('(<anonymous>)');
+    if (parsed === undefined && !isBuiltIn) lines.push(line);
+    const frame = parsed && frameOf(parsed, sources);
     if (frame !== undefined) lines.push(`    at ${frame.text}`);
   }
   return lines.join('\n');
 }
 
-function frameOf(text: string, sources: ReadonlyMap<string, ModuleSource>): Frame | undefined {
-  const found = FRAME.exec(text);
-  const source = found?.[2] === undefined ? undefined : sources.get(found[2]);
-  if (found === null || source === undefined) return undefined;
-  const line = Number(found[3]);
+function frameOf(
+  {label, file, line}: StackFrame, sources: ReadonlyMap<string, ModuleSource>,
+): Frame | undefined {
+  const source = sources.get(file);
+  if (source === undefined) return undefined;
   const where = `${source.shownAs}:${line}`;
-  const name = (found[1] ?? '').replace(/^Object\./, '').replace(/ \[as .*\]$/, '');
-  const shown = name === '' || name.includes('<anonymous>') ? where : `${name} (${where})`;
-  return {file: source.shownAs, line, text: shown};
+  return {file: source.shownAs, line, text: label === '' ? where : `${label} (${where})`};
 }
 
 function studentSources(spec: BoxSpec): ReadonlyMap<string, ModuleSource> {

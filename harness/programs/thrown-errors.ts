@@ -4,6 +4,7 @@
  * Read next: wire.ts; tracebacks.ts.
  */
 import type {Fault} from '../host/box';
+import {parseFrame} from '../host/stack-frames';
 import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
 import {findProgramLab} from './own-language';
@@ -14,8 +15,6 @@ import type {Traceback} from './tracebacks';
 const TEXT_SHOWN = 160;
 const FRAME_SHOWN = 300;
 const FRAMES_SHOWN = 6;
-/** This matches 'vote (raft.go:7)', and 'raft.go:7' alone. */
-const FRAME = /^(?:(.*) \((.+):(\d{1,9})\)|([^\s()]+):(\d{1,9}))$/;
 /** Earlier starters end the text of an error with its place. */
 const PLACE_AT_END = / \(([^\s()]+\.\w+:\d{1,9})\)$/;
 
@@ -49,9 +48,8 @@ export function readStack(field: unknown): string[] {
 }
 
 export function readFrame(frame: string): Pick<Fault, 'file' | 'line'> & {readonly name: string} {
-  const [, name = '?', ...groups] = FRAME.exec(frame) ?? [];
-  const [file = null, line] = groups.filter(group => group !== undefined);
-  return {name, file, line: line === undefined ? null : Number(line)};
+  const {label = '', file = null, line = null} = parseFrame(frame) ?? {};
+  return {name: label || '?', file, line};
 }
 
 /** Adds the callers from a traceback that the program has printed for this fault. */

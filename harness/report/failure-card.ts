@@ -3,16 +3,14 @@
  *
  * Read next: site/engine/problem-cards.ts; instructor/reports/html/student/problem-card.ts.
  */
+import {parseFrame} from '../host/stack-frames';
 import {ERROR_OF_KIT} from '../scenario/kit-error';
 import {ERROR_OF_TEST, TEST_STOPPED} from '../scenario/test-error';
 import type {BrokenFile, Fact, FailureParts} from '../world/lab-failure';
 import {bugAdvice} from './bug-advice';
 
-/**
- * A failure stores a place as 'name (file:line)', or as 'file:line' if it has no name. A program in
- * another language names its files without 'skeleton/'.
- */
-const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+|[\w./-]+\.(?![cm]?[jt]s:)\w+):(\d+)/;
+/** A program in another language names its files without 'skeleton/'. */
+const STUDENTS_FILE = /^(?:skeleton\/[^:]+|[\w./-]+\.(?![cm]?[jt]s$)\w+)$/;
 const PLACES_MAX = 3;
 const KIT_LINE = 'This is a bug in the lab kit, not in your Raft.';
 const TEST_ADVICE = 'Please send these lines to the author of the test.';
@@ -79,11 +77,10 @@ export function readSuspects(
 function readAllPlaces(texts: readonly string[]): readonly CodePlace[] {
   const places: CodePlace[] = [];
   for (const text of texts) {
-    const [, fullName, file, line] = PLACE.exec(text) ?? [];
-    if (file === undefined) continue;
-    // 'async Election.onVote' becomes 'onVote'.
-    const name = fullName?.split(/[. ]/).at(-1) ?? `line ${line}`;
-    const place = {name, file, line: Number(line)};
+    const frame = parseFrame(text);
+    if (frame === undefined || !STUDENTS_FILE.test(frame.file)) continue;
+    const {file, line, functionName: name = `line ${line}`} = frame;
+    const place = {name, file, line};
     if (!places.some(known => isSameFunction(known, place))) places.push(place);
   }
   return places;

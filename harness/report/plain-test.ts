@@ -5,6 +5,7 @@
  * Read next: lab-report.ts.
  */
 import {isOfPackage} from '../host/of-package';
+import {isStackLine, withoutCompilerHelpers} from '../host/stack-frames';
 import {path} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {findQuote} from './code-quote';
@@ -18,7 +19,6 @@ import {wrap} from '../world/text-layout';
 const FRAMES_SHOWN = 5;
 const MESSAGE_LINES = 12;
 const WIDTH = 95;
-const STACK_FRAME = /^\s+at /;
 
 export interface PlainTest {
   /** The names of the suites around it, outermost first. */
@@ -61,9 +61,9 @@ export function renderError(error: unknown, look: Look, read?: CodeReader): stri
 
 /** Mocha's own reporters print a stack as it is, so the quote goes below its frame. */
 export function stackWithQuote(stack: string, look: Look, read: CodeReader): string {
-  const lines = stack.split('\n');
+  const lines = withoutCompilerHelpers(stack.split('\n'));
   for (const [position, line] of lines.entries()) {
-    const quote = STACK_FRAME.test(line) ? findQuote([line], read) : undefined;
+    const quote = isStackLine(line) ? findQuote([line], read) : undefined;
     if (quote === undefined) continue;
     const rows = paintQuote(quote, look, {indent: 6, width: WIDTH});
     return lines.toSpliced(position + 1, 0, ...rows).join('\n');
@@ -98,8 +98,8 @@ function textOf(value: unknown): string {
 /** Frames outside packages and Node.js, with paths from the project's folder. */
 export function projectFrames(stack: string, look: Look): string[] {
   const root = `${path.resolve()}/`;
-  return stack.split('\n')
-    .filter(line => STACK_FRAME.test(line))
+  return withoutCompilerHelpers(stack.split('\n'))
+    .filter(isStackLine)
     .filter(line => !isOfPackage(line) && !/node:|[( ]<anonymous>|\(native\)/.test(line))
     .slice(0, FRAMES_SHOWN)
     .map(line => ` ${tidy(line.trim(), look).replace('file://', '').replace(root, '')}`);

@@ -8,6 +8,7 @@
  * if its call and values need that.
  * Read next: causal-steps.ts, server-table.ts.
  */
+import {parseFrame} from '../host/stack-frames';
 import {boxesAtEnd} from '../world/circumstances';
 import {ELECTING, labNumbered} from '../scenario/labs';
 import {failedToLoad, handoutOf} from '../scenario/outcome';
@@ -165,7 +166,7 @@ export function renderParts(parts: FailureParts, look: Look): string[] {
  * rejects an argument is rarely at fault, so the caller from another file must stay visible.
  */
 export function chooseFrames(frames: readonly string[], most: number): readonly string[] {
-  const files = frames.map(frame => /([^\s(]+):\d+\)?$/.exec(frame)?.[1]);
+  const files = frames.map(frame => parseFrame(frame)?.file);
   const positions = [...frames.keys()];
   const innermost = positions.filter(position => files.indexOf(files[position]) === position);
   const kept = [...new Set([...innermost, ...positions])].slice(0, most);

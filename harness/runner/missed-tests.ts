@@ -6,13 +6,13 @@
 import path from 'node:path';
 import {isOfPackage} from '../host/of-package';
 import {root} from '../host/register.js';
+import {parseStack} from '../host/stack-frames';
 import type {LateTest} from './declared-tests';
 import {shortenPath} from './run-guard';
 import type {RunProblem} from './run-guard';
 
 const HARNESS = path.join(root, 'harness', path.sep);
-/** Mocha gives a late test the file that it has loaded last, so only the stack knows its own. */
-const FRAME_FILE = /^\s+at (?:[^/\\]*? \()?(.*\.(?:test|spec)\.ts):\d+/;
+const TEST_FILE = /\.(?:test|spec)\.ts$/;
 
 export function describeEmptyFile(file: string): RunProblem {
   return {
@@ -36,9 +36,11 @@ export function describeNodeTest(file: string): RunProblem {
 export function describeLateTests(tests: readonly LateTest[]): RunProblem {
   const {test, stack} = tests[0]!;
   const frames = stack.split('\n').filter(isStudentsFrame).slice(0, 1);
+  // Mocha gives a late test the file that it has loaded last, so only the stack knows its own.
+  const declaring = parseStack(frames.join('\n')).find(({file}) => TEST_FILE.test(file));
   const others = tests.length === 1 ? 'was' : `and ${tests.length - 1} more were`;
   return {
-    file: FRAME_FILE.exec(frames[0] ?? '')?.[1] ?? test.file,
+    file: declaring?.file ?? test.file,
     title: 'every test is declared in time',
     message: `The test "${test.title}" ${others} declared too late. Mocha collects tests only ` +
       'while their file loads, so it() cannot come after an await, in a timer or in a hook. ' +
@@ -48,6 +50,5 @@ export function describeLateTests(tests: readonly LateTest[]): RunProblem {
 }
 
 function isStudentsFrame(line: string): boolean {
-  return /^\s+at .*:\d+/.test(line) && !/[( ]node:/.test(line) && !line.includes(HARNESS) &&
-    !isOfPackage(line);
+  return parseStack(line).some(({file}) => !file.startsWith(HARNESS) && !isOfPackage(file));
 }

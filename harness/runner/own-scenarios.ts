@@ -4,6 +4,7 @@
  * `npm test mine` runs them. They are worth no points.
  * Read next: cli/test.ts; tutor/play/as-test.ts, which writes one.
  */
+import {parseStack} from '../host/stack-frames';
 import {fileSystem, path} from '../host/surroundings';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {findLab} from '../scenario/labs';
@@ -55,8 +56,7 @@ function reasonOf(error: unknown, file: string): string {
   const [, wrongLine, mistake] = /\((\d+),\d+\): error \w+: (.+)/.exec(message) ?? [];
   if (wrongLine !== undefined) return `line ${wrongLine}: ${mistake}`;
   const [said = ''] = message.split('\n');
-  const frame = stack.split('\n').find(one => one.includes(`${path.sep}${file}:`)) ?? '';
-  const [, line] = /:(\d+):\d+\)?$/.exec(frame) ?? [];
+  const line = parseStack(stack).find(frame => frame.file.endsWith(`${path.sep}${file}`))?.line;
   return line === undefined ? said : `line ${line}: ${said}`;
 }
 

@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {parseStack} from '../host/stack-frames';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {computedOnce} from '../system/computed-once';
 import {progress} from '../system/progress';
@@ -16,8 +17,6 @@ const HARNESS = path.join(root, 'harness', path.sep);
 const MOCHAS_FILE = /[\\/]node_modules[\\/](mocha|workerpool)[\\/]/;
 /** Node.js defines `process.exit` in this module. */
 const EXIT_FRAME = 'node:internal/process/per_thread';
-/** This captures the file and the line in '    at body (/mine/tests/a.test.ts:12:5)'. */
-const PLACE = /^\s+at (?:[^/\\]*? \()?((?:\/|file:|[A-Za-z]:\\).*:\d+):\d+\)?$/;
 
 type Test = Mocha.Test & TestWithResult;
 
@@ -235,7 +234,8 @@ export function readRawStack(): string {
 
 function findCallerIn(stack: string): string | undefined {
   const [, callers = ''] = stack.split(EXIT_FRAME);
-  return callers.split('\n').flatMap(frame => PLACE.exec(frame)?.[1] ?? [])[0];
+  const [caller] = parseStack(callers);
+  return caller && `${caller.file}:${caller.line}`;
 }
 
 function loadMocha(): typeof import('mocha') {

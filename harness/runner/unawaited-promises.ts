@@ -6,6 +6,7 @@
  * Work that does not end in time gets a warning. This file also runs in a browser.
  * Read next: unit-test-rejections.ts and site/engine/console/run-file.ts, which report to it.
  */
+import {isStackLine, withoutCompilerHelpers} from '../host/stack-frames';
 import {formatValues, path, root} from '../host/surroundings';
 
 const HEADLINE = 'A promise that nobody awaits was rejected';
@@ -206,11 +207,11 @@ function describeRejection(reason: unknown): Error {
   for (const field of ['name', 'actual', 'expected', 'showDiff']) {
     if (field in reason) Reflect.set(error, field, Reflect.get(reason, field));
   }
-  const frames = String(reason.stack).split('\n').filter(isStudentsFrame);
+  const frames = withoutCompilerHelpers(String(reason.stack).split('\n')).filter(isStudentsFrame);
   error.stack = [String(error), ...frames].join('\n');
   return error;
 }
 
 function isStudentsFrame(line: string): boolean {
-  return /^\s+at /.test(line) && !/[( ]node:/.test(line) && !line.includes(HARNESS);
+  return isStackLine(line) && !/[( ]node:/.test(line) && !line.includes(HARNESS);
 }

@@ -9,6 +9,7 @@
  */
 import type Mocha from 'mocha';
 import {InProcessHost} from '../host/in-process-host';
+import {parseFrame} from '../host/stack-frames';
 import {eventLoop, path, root} from '../host/surroundings';
 import type {Comparison} from '../world/lab-failure';
 import type {ScenarioDefinition} from './definition';
@@ -25,8 +26,6 @@ import {replayCommandFor} from './token';
 const INDENT = '     ';
 /** A recursion that never ends has thousands of frames. */
 const FRAMES_MAX = 8;
-/** It matches 'advanceCommitIndex (skeleton/commit.ts:61)' and 'skeleton/commit.ts:61'. */
-const PLACE = /^(?:(.*?) \()?(.+):(\d+)\)?$/;
 /** Beside a diff, mocha prints only the start of a message that matches this, and no stack. */
 const LIKE_CHAI = /^([^:]+): expected/;
 
@@ -141,9 +140,10 @@ function studentFrames({shown}: ScenarioResult, {name, folder}: Subject): readon
   }
   if (todo?.file != null) places = [`${todo.functionName} (${todo.file}:${todo.line ?? 1})`];
   return places.slice(0, FRAMES_MAX).map(place => {
-    const [, caller = '<anonymous>', shownAs, line] = PLACE.exec(place) ?? [];
-    if (shownAs?.startsWith(`${name}/`) !== true) return place;
-    return `${caller} (${path.join(folder, shownAs.slice(name.length))}:${line}:1)`;
+    const frame = parseFrame(place);
+    if (frame?.file.startsWith(`${name}/`) !== true) return place;
+    const file = path.join(folder, frame.file.slice(name.length));
+    return `${frame.label || '<anonymous>'} (${file}:${frame.line}:1)`;
   });
 }
 

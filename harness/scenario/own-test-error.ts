@@ -4,14 +4,14 @@
  * Promises: an error in a test of the kit or of a course is never blamed on the student.
  * Read next: kit-error.ts, which reports those; own-test-watch.ts.
  */
+import {parseStack} from '../host/stack-frames';
 import {fileSystem, path, root, scripts} from '../host/surroundings';
 import type {FailureParts} from '../world/lab-failure';
 import type {ScenarioDefinition} from './definition';
 import {registry} from './registry';
 import type {Subject} from './subject';
 
-/** This captures the file and the line in '    at body (/kit/skeleton/my.spec.ts:12:5)'. */
-const TEST_FRAME = /^\s+at (?:async )?(?:[^/\\]*? \()?(.*\.(?:spec|test)\.[jt]s):(\d+):\d+\)?$/;
+const TEST_FILE = /\.(?:spec|test)\.[jt]s$/;
 
 export const DOUBT = 'Your test asks for this in the line below. Would correct servers do that ' +
   'at this moment? If so, the mistake is in your servers.';
@@ -40,10 +40,10 @@ export function partsOfOwnMistake(claim: string, place: string | undefined): Fai
 export function findOwnPlace(error: unknown, subject?: Subject): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const kitTests = path.join(root, 'tests') + path.sep;
-  const frame = scripts.mapStack(error.stack ?? '').split('\n').find(line => TEST_FRAME.test(line));
-  if (frame === undefined || frame.includes(kitTests)) return undefined;
-  const [, file = '', line] = TEST_FRAME.exec(frame)!;
-  return `${nameTestFile(file, subject)}:${line}`;
+  const frame = parseStack(scripts.mapStack(error.stack ?? ''))
+    .find(({file}) => TEST_FILE.test(file));
+  if (frame === undefined || frame.file.startsWith(kitTests)) return undefined;
+  return `${nameTestFile(frame.file, subject)}:${frame.line}`;
 }
 
 /** A file of the subject is named as in other failures, so that a report can quote it. */

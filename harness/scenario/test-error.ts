@@ -4,6 +4,7 @@
  * Promises: such a failure has the kind 'kit', so it names no suspect and the grader flags it.
  * Read next: test-control.ts; own-test-error.ts, for a test that a student wrote.
  */
+import {parseStack} from '../host/stack-frames';
 import {kitModules, path, root, scripts} from '../host/surroundings';
 import {WrongUse} from '../system/wrong-use';
 import type {FailureParts, RuleId} from '../world/lab-failure';
@@ -16,11 +17,6 @@ export const TEST_STOPPED: RuleId = 'test-runs-to-its-end';
 export const BROKEN_TEST = /The test itself failed in |\btests\/\S+ cannot be loaded: /;
 const REMEDY = 'Correct or remove the file. If it loaded before you updated the kit, read ' +
   '"To upgrade" in the kit\'s CHANGELOG.md.';
-
-/** This captures the file and the line in '    at body (/kit/tests/1-log/a.spec.ts:12:5)'. */
-const FRAME = /^\s+at (?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d+\)?$/;
-/** A test beyond such a frame has only waited for the code that threw, or has only imported it. */
-const END_OF_CALLS = /^\s+at (async|\S*loadTypeScript) /;
 
 export function partsOfTestError(place: string, problem: string): FailureParts {
   return {
@@ -67,11 +63,12 @@ export function nameTestCode(file: string): string | undefined {
 /** The outermost file counts, because a helper throws if the test calls it wrongly. */
 function findTestLine(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  let found: {readonly name: string; readonly line: string} | undefined;
-  for (const frame of scripts.mapStack(error.stack ?? '').split('\n')) {
-    if (END_OF_CALLS.test(frame)) break;
-    const [, file, line = ''] = FRAME.exec(frame) ?? [];
-    const name = file && nameTestCode(file);
+  let found: {readonly name: string; readonly line: number} | undefined;
+  const frames = parseStack(scripts.mapStack(error.stack ?? ''));
+  for (const {functionName, isAwaiting, file, line} of frames) {
+    // A test beyond such a frame has only waited for the code that threw, or has only imported it.
+    if (isAwaiting || functionName === 'loadTypeScript') break;
+    const name = nameTestCode(file);
     if (name !== undefined && name !== found?.name) found = {name, line};
   }
   return found && `${found.name}:${found.line}`;

@@ -4,6 +4,7 @@
  * Promises: it reads only the text. Comments and strings use nothing.
  * Read next: ../situations.ts.
  */
+import {parseFrame} from '../../host/stack-frames';
 import {fileSystem} from '../../host/surroundings';
 import {modulesOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
@@ -28,9 +29,8 @@ export function mayHaveLostThis(
 
 /** @param frame is 'onTimeout (skeleton/timing.ts:61)' or 'skeleton/timing.ts:61'. */
 function readLine(frame: string, lab: number, subject: Subject): string {
-  const [, place = '', line] = /^(.*):(\d+)\)?$/.exec(frame) ?? [];
-  const source = Object.values(modulesOf(subject, lab))
-    .find(({shownAs}) => place === shownAs || place.endsWith(`(${shownAs}`));
+  const {file, line = 0} = parseFrame(frame) ?? {};
+  const source = Object.values(modulesOf(subject, lab)).find(({shownAs}) => shownAs === file);
   if (source === undefined) return '';
-  return fileSystem.readText(source.file).split('\n')[Number(line) - 1] ?? '';
+  return fileSystem.readText(source.file).split('\n')[line - 1] ?? '';
 }

@@ -5,6 +5,7 @@
  * Read next: scenario/direct-overrun.ts, which makes such a failure.
  */
 import {nodesIn} from '../../host/function-facts';
+import {parseFrame} from '../../host/stack-frames';
 import {holderOf} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
@@ -21,8 +22,7 @@ export function withLoopFirst(ranking: Ranking, evidence: Evidence, inquiry: Inq
   const [looping] = stack.flatMap(frame => {
     const known = holderOf(frame, evidence.functions);
     if (known === undefined || !evidence.isOfLab(known)) return [];
-    const line = Number(/(\d+)\)?$/.exec(frame)?.[1]);
-    return isInLoop(line, known, inquiry) ? [known] : [];
+    return isInLoop(parseFrame(frame)!.line, known, inquiry) ? [known] : [];
   });
   if (looping === undefined) return {...ranking, hasThrown: false};
   return {

@@ -4,6 +4,7 @@
  * Promises: it says nothing about how the reference is written.
  * Read next: ranking.ts, which draws the conclusion.
  */
+import {parseFrame} from '../../host/stack-frames';
 import type {FailureParts} from '../../world/lab-failure';
 import type {SourceFunction} from './functions';
 
@@ -40,8 +41,8 @@ export interface WorkHistory {
 export function holderOf(
   frame: string, functions: readonly SourceFunction[],
 ): SourceFunction | undefined {
-  const [, place = '', line] = /^(.*):(\d+)\)?$/.exec(frame) ?? [];
-  return functions.findLast(holder => place.endsWith(holder.file) && holder.line <= Number(line));
+  const {file = '', line = 0} = parseFrame(frame) ?? {};
+  return functions.findLast(holder => file.endsWith(holder.file) && holder.line <= line);
 }
 
 export function ranIn({linesByMark}: SourceFunction, ran: RanStatements): boolean {

@@ -8,6 +8,7 @@
  * Read next: script.ts, which says what a frame is.
  */
 import {isOfPackage} from '../../host/of-package';
+import {parseStack} from '../../host/stack-frames';
 import {isStackOverflow} from '../../host/stack-overflow';
 import {path, root, scripts} from '../../host/surroundings';
 import type {Thrown, ThrownFrame} from './script';
@@ -17,9 +18,6 @@ const FOR_THE_HOST = new Set([
   'NotWritten', 'ContractError', 'ForbiddenName', 'NotReplicable', 'LoadRefused', 'TimerStorm',
   'ScriptError', 'Flood', 'BadMessage',
 ]);
-
-/** '    at RaftLog.append (/a/folder/skeleton/log.ts:61:12)': name, file, line. */
-const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
 
 const GUEST = path.join(root, 'harness/guests/scripted/scripted-guest.');
 const KIT_FOLDER = path.join(root, 'harness', path.sep);
@@ -73,16 +71,13 @@ function stackOutsideKit(thrown: Error): string {
 /** The frames inside the operation that are neither the kit's, nor Node's, nor a package's. */
 function framesOf(stack: string): readonly ThrownFrame[] {
   const frames: ThrownFrame[] = [];
-  for (const text of scripts.mapStack(stack).split('\n')) {
-    const found = FRAME.exec(text);
-    const file = found?.[2];
-    if (file?.startsWith(GUEST)) break;
-    if (file === undefined || isGiven(file)) continue;
-    const name = (found?.[1] ?? '').replace(/^Object\./, '').replace(/ \[as .*\]$/, '');
+  for (const {label, file, line} of parseStack(scripts.mapStack(stack))) {
+    if (file.startsWith(GUEST)) break;
+    if (isGiven(file)) continue;
     frames.push({
-      name: name.includes('<anonymous>') ? '' : name,
+      name: label,
       module: `#solution/${file.replace(/^.*[\\/]/, '').replace(/\.[jt]s$/, '')}`,
-      line: Number(found?.[3]),
+      line,
     });
     if (frames.length === FRAMES_SHOWN) break;
   }

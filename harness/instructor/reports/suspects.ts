@@ -10,7 +10,8 @@ import type {CodePlace} from '../../report/failure-card';
 import {GRADED_SUSPECTS_MAX} from '../../scenario/diagnosis';
 import type {FunctionToFix, LabGrade, ScenarioGrade} from '../model/grade';
 
-const NAMED_PLACE = /(?:\b[\w.]{1,80} \()?skeleton\/[\w./-]{1,200}:\d+/g;
+const NAMED_PLACE =
+  /\b[\w.#]{1,80} \(skeleton\/[\w./-]{1,200}:\d+\)|skeleton\/[\w./-]{1,200}:\d+/g;
 
 export interface Suspects {
   /** The most likely place comes first. */

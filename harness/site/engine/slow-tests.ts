@@ -6,6 +6,7 @@
  * Promises: no count changes.
  * Read next: report/slow-notice.ts; loop-clock.ts.
  */
+import {parseStack} from '../../host/stack-frames';
 import {scripts} from '../../host/surroundings';
 import type {Guard} from '../../host/watchdog';
 import {WorkLimit} from '../../host/work-limit';
@@ -13,6 +14,7 @@ import {describeSlowTest, findSlowestPlace} from '../../report/slow-notice';
 import type {TimedPlace} from '../../report/slow-notice';
 import {registry} from '../../scenario/registry';
 import type {TestWatch, WatchedTest} from '../../scenario/registry';
+import {ROOT} from './kit-image';
 import {LoopClock} from './loop-clock';
 import {output} from './worker-output';
 
@@ -23,7 +25,6 @@ const SAMPLING_AGAIN_MS = 15_000;
 /** These are above the terminal's limits on CPU time, and below the page's limit on silence. */
 const STEP_MS_MAX = 8_000;
 const LONG_STEP_MS_MAX = 26_000;
-const OWN_FRAME = /^ {4}at (?:(?:Object\.)?(.*) \()?\/kit\/(skeleton\/.*:\d+):\d+\)?$/gm;
 
 type OwnFrame = Pick<TimedPlace, 'functionName' | 'place'>;
 
@@ -102,8 +103,12 @@ function placeGap({before, after, time}: Gap): readonly TimedPlace[] {
 
 /** The outermost frame comes first. */
 function listOwnFrames(stack: string): readonly OwnFrame[] {
-  const matches = [...scripts.mapStack(stack).matchAll(OWN_FRAME)].reverse();
-  return matches.map(([, functionName = '', place = '']) => ({functionName, place}));
+  return parseStack(scripts.mapStack(stack))
+    .filter(({file}) => file.startsWith(`${ROOT}/skeleton/`))
+    .map(({label, file, line}) => (
+      {functionName: label, place: `${file.slice(`${ROOT}/`.length)}:${line}`}
+    ))
+    .reverse();
 }
 
 /** Call this once, before any box exists. The returned guard also looks between inputs. */

@@ -63,6 +63,26 @@ describe('a count of a direct test', () => {
     expect(parts.facts!.map(({who}) => who)).not.to.include('Set-up');
   });
 
+  it('names a #private method that loops', async () => {
+    const {parts} = await failureOf({...KEEPS_ITS_QUEUE, mistake: 'loops in #work', edits: [
+      ...KEEPS_ITS_QUEUE.edits, ['private async work(', 'async #work('],
+      ['this.work(effects)', 'this.#work(effects)'], ['this.work([])', 'this.#work([])'],
+    ]});
+    expect(parts.claim).to.match(/^work\(\) seems to go on forever: /);
+  });
+
+  it('says that the loop may be in a function that awaits the running one', async () => {
+    const {parts} = await failureOf(appendingDriver('awaits a helper forever',
+      `const save = async () => { await null; ${APPENDS} }; for (;;) await save();`));
+    expect(parts.claim).to.match(/^save\(\) seems to go on forever, or to be called in a loop: /);
+  });
+
+  it('names no function if the stack has none', async () => {
+    const {parts} = await failureOf(appendingDriver('loops in a nameless function',
+      `void Promise.resolve().then(() => { for (;;) ${APPENDS} });`));
+    expect(parts.claim).to.match(/^Your code seems to go on forever: /);
+  });
+
   it('marks no line for the flood of a timer, because the sending line is right', async () => {
     const {parts} = await failureOf({
       ...REPLIES_TO_EVERY_ANSWER, mistake: 'has a fast timer',

@@ -5,6 +5,7 @@
  * beginning and the end are sent.
  * Read next: run-file.ts.
  */
+import {withoutCompilerHelpers} from '../../../host/stack-frames';
 import {formatValues, scripts} from '../../../host/surroundings';
 import {alignColumns} from '../../../world/text-layout';
 import {ROOT} from '../kit-image';
@@ -88,7 +89,7 @@ export function showValues(...values: readonly unknown[]): string {
   const text = formatValues(AS_IN_NODE, ...values);
   if (!MENTIONS_SCRIPT.test(text)) return text;
   const mapped = scripts.mapStack(text.replace(BRACE_AFTER_FRAME, '$1\n{'));
-  return mapped
+  return withoutCompilerHelpers(mapped.split('\n')).join('\n')
     .replace(FOREIGN_FRAME, '')
     .replaceAll(`${ROOT}/`, '')
     .replace(PLACE_WITH_COLUMN, '.ts:$1$2');

@@ -66,7 +66,7 @@ function loadErrorBody({failures}: OwnMistake, setting: CardSetting): Content {
   const syntaxError = notLoaded(test)?.replace(/^skeleton\//, '');
   const claim = syntaxError === undefined ? reason
     : `${syntaxError}. No test that needs this file could run.`;
-  const [place] = card?.brokenFile === undefined ? readPlaces([notLoaded(test) ?? ''])
+  const [place] = card?.brokenFile === undefined ? readPlaces(notLoaded(test)?.split(': ', 1) ?? [])
     : card.places;
   if (place !== undefined && isFirst) pane.markSuspect(place);
   const code = place === undefined ? NOTHING : html`<p><b>Look at:</b> ${
