@@ -3,7 +3,7 @@
  *
  * Promises: a function is named as the one to fix only if trial edits of it alone cured the failed
  * short tests, or if the failure used no other code of the student's. Otherwise the answer is a
- * list of suspects.
+ * list of suspects, which says so if its order is a guess.
  * Read next: ranking/inquiry.ts; ranking/ranking.ts; trials/repair-search.ts.
  */
 import type {AnyNode} from 'acorn';
@@ -29,7 +29,7 @@ import type {Evidence} from './ranking/evidence';
 import {isFlood, withSendersFirst} from './ranking/floods';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
-import {rankSuspects} from './ranking/ranking';
+import {leadsAlone, rankSuspects} from './ranking/ranking';
 import type {Ranking} from './ranking/ranking';
 import {shortenList} from './ranking/short-list';
 import {
@@ -136,7 +136,8 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
     // In a list, the remark must say whose line it is.
     const remark = named.line === undefined ? {}
       : {remark: lookNear(`line ${named.line}, in ${first.name}`)};
-    return {...named, ...remark, otherPlaces: rivals.map(functionPlace)};
+    const isOrderOpen = !(showsLine && best.length > 0) && !leadsAlone(first, ranking);
+    return {...named, ...remark, otherPlaces: rivals.map(functionPlace), isOrderOpen};
   }
   const ofLab = ran.filter(known => inquiry.isOfLab(known));
   const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;

@@ -11,7 +11,7 @@ import {wrap} from '../world/text-layout';
 import {layOutFacts} from './fact-layout';
 import type {SectionName, Sections} from './last-screen';
 import {countRows, paintFor, tidy} from './look';
-import {commandLine, labelledLines, losesData} from './problem-lines';
+import {commandLine, labelSuspects, labelledLines, listRemarks, losesData} from './problem-lines';
 import type {ExplainedProblems, ProblemOptions} from './problem-lines';
 import {claimSentences} from './render-failure';
 import type {FailureWriter} from './render-failure';
@@ -139,14 +139,15 @@ function suspectForms({explained, result}: ToldProblem, look: ShortLook): Forms 
     const lines = labelledLines('Code:', known.slice(0, 3).join(', '), look);
     return known.length === 0 ? [[]] : [clipLines(lines, 1, look), lines];
   }
-  const {place, line, remark, otherPlaces = [], isUnsure = false} = fixFirst;
+  const {place, line, otherPlaces = []} = fixFirst;
   const list = (others: Lines): Lines =>
-    labelledLines(isUnsure ? 'Suspects:' : 'Fix first:', [place, ...others].join(', '), look);
+    labelledLines(labelSuspects(fixFirst), [place, ...others].join(', '), look);
   const named = otherPlaces.slice(0, SUSPECTS_MAX - 1);
   const first = clipLines(list(named.map(other => other.replace(/ \(.*/, ''))), 1, look);
   const quote = paintQuote(look.quotes?.ofFixFirst, {...look, hasShortQuotes: true},
     {width: look.width});
-  const rest = [...remark === undefined ? [] : labelledLines('', remark, look), ...quote];
+  const remarks = listRemarks(fixFirst).flatMap(remark => labelledLines('', remark, look));
+  const rest = [...remarks, ...quote];
   const proven = line === undefined ? first : [...first, ...quote];
   // No turn reaches the last form, so it is printed above the screen.
   const lists = [named, otherPlaces].map(others => [...list(others), ...rest]);

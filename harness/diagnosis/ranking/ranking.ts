@@ -56,6 +56,13 @@ export function rankSuspects(evidence: Evidence): Ranking {
   return {suspects, leaders: leaders.map(({suspect}) => suspect), hasThrown};
 }
 
+/** Whether a function has a clear lead. Slightly better coverage is none. */
+export function leadsAlone(first: SourceFunction, ranking: Ranking): boolean {
+  const {suspects, leaders, hasThrown} = ranking;
+  const close = hasThrown ? leaders.slice(0, 1) : leaders.filter(known => suspects.includes(known));
+  return close.length === 1 && close[0] === first;
+}
+
 /** Keeps the suspects that meet a condition, or all if none does. */
 function narrow(
   scores: readonly Score[], holds: (suspect: SourceFunction) => boolean,

@@ -16,7 +16,7 @@ const NAMED_PLACE =
 export interface Suspects {
   /** The most likely place comes first. */
   readonly places: readonly CodePlace[];
-  readonly label: 'Fix first' | 'The most likely suspect' | 'Look at';
+  readonly label: 'Fix first' | 'Suspect (a guess)' | 'Look at';
 }
 
 /** Returns the result of the search for these failures. Older results have longer lists. */
@@ -29,9 +29,9 @@ export function findSearched(
   return {...fixFirst, otherPlaces: otherPlaces.slice(0, GRADED_SUSPECTS_MAX - 1)};
 }
 
-/** The words before a function's place, which tell how sure the kit is. */
+/** The grader tries no edits, so the first of its suspects is always a guess. */
 export function suspectLabel({isUnsure}: FunctionToFix): Suspects['label'] {
-  return isUnsure === true ? 'The most likely suspect' : 'Fix first';
+  return isUnsure === true ? 'Suspect (a guess)' : 'Fix first';
 }
 
 /** @param failures of one mistake. The first one is the one that the page tells. */

@@ -12,7 +12,7 @@ import {
 import type {FailureCard} from '../../report/failure-card';
 import {describeStoppedTests} from '../../report/load-report';
 import type {LoadError} from '../../report/load-report';
-import {listOtherProblems, withoutRepaired} from '../../report/problem-lines';
+import {listOtherProblems, listRemarks, withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {quoteBrokenFile, quoteFailure, quoteFixFirst} from '../../report/report-quotes';
 import type {FixFirst} from '../../scenario/diagnosis';
@@ -93,5 +93,6 @@ function withFixFirst(card: ProblemCard, fixFirst: FixFirst | undefined): Proble
     return {...card, earlierLab, places: []};
   }
   const suspects = readSuspects(fixFirst);
-  return {...card, places: refineSuspects(suspects, card.places), remark: fixFirst.remark};
+  const remark = listRemarks(fixFirst).join(' ') || undefined;
+  return {...card, places: refineSuspects(suspects, card.places), remark};
 }

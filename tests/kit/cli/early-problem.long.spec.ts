@@ -81,8 +81,8 @@ describe('the early explanation of a step', () => {
     expect(ranEarly).to.have.members(tests.filter(testsOneFunctionOrObject));
     expect(ranEarly.length).to.be.below(tests.length);
     expect(early).to.match(/^Problem 1 \(lab 4\)$.*Expected.*Replay/ms);
-    expect(early).to.not.match(/passed|points|other problem|Suspects:|Fix first:|Next:/);
-    expect(late).to.match(/^FAIL Lab 4.*other problem.*^(Suspects|Fix first):.* failed$/ms);
+    expect(early).to.not.match(/passed|points|other problem|Suspects:|Guesses:|Fix first:|Next:/);
+    expect(late).to.match(/^FAIL Lab 4.*other problem.*^(Suspects|Guesses|Fix first):.* failed$/ms);
     expect(late).to.not.include('Problem 1');
   });
 

@@ -143,7 +143,7 @@ describe('a step that fails for a mistake in a later one', () => {
     expect(text).to.match(/Problem 1 [^:]* resultsReceived [^:]*\(a test of step 4\):/);
     expect(text).to.include('This test belongs to step 4. A test of step 3 runs resultsReceived');
     expect(text).to.include('passes if timing.resultsReceived is empty.');
-    expect(text).to.match(/(Suspects|Fix first): resultsReceived /);
+    expect(text).to.match(/(Suspects|Guesses|Fix first): resultsReceived /);
     expect(text).to.include('test timing --step 3');
 
     const {records} = new ProgressStore(findSubject(mine.path)).load();

@@ -4,7 +4,7 @@
  * Read next: harness/diagnosis/ranking/ranking.ts.
  */
 import {expect} from 'chai';
-import {rankSuspects} from '../../../harness/diagnosis/ranking/ranking';
+import {leadsAlone, rankSuspects} from '../../../harness/diagnosis/ranking/ranking';
 import {evidenceAgainst} from './small-programs';
 import type {FailureSetting} from './small-programs';
 
@@ -26,6 +26,26 @@ describe('untidy code in a helper', () => {
       expect(leadersIn([ANSWER, helper])).to.equal('answer');
     });
   }
+});
+
+describe('a clear lead', () => {
+  const LINES = [
+    'function answer(n) { help(n); }',
+    'function help(n) { if (n === 1) disk.sync(); }',
+  ];
+
+  function isClear(setting?: FailureSetting): boolean {
+    const ranking = rankSuspects(evidenceAgainst(LINES, setting));
+    return leadsAlone(ranking.suspects[0]!, ranking);
+  }
+
+  it('does not come from the coverage of a helper alone', () => {
+    expect(isClear()).to.equal(false);
+  });
+
+  it('belongs to a function that was seen doing wrong', () => {
+    expect(isClear({named: [2], parts: {kind: 'safety'}})).to.equal(true);
+  });
 });
 
 describe('the function that a failure has seen doing wrong', () => {

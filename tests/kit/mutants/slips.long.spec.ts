@@ -70,8 +70,8 @@ describe('a run of one step', () => {
         .replace('if (!this.isWaitingFor(follower))', 'if (this.isWaitingFor(follower))'));
       const {out} = flotilla(
         ['test', '6', '--grep', 'what entries cost', '--subject', copy.path], {CI: ''});
-      expect(out).to.match(/^(?:Fix first|Suspects): +\w+ /m);
-      expect(out).to.not.match(/^(?:Fix first|Suspects): +resultsReceived /m);
+      expect(out).to.match(/^(?:Fix first|Suspects|Guesses): +\w+ /m);
+      expect(out).to.not.match(/^(?:Fix first|Suspects|Guesses): +resultsReceived /m);
     } finally {
       copy.clean();
     }
@@ -80,5 +80,6 @@ describe('a run of one step', () => {
 
 /** The function to fix first, or the first suspect, or the one that threw the first error. */
 function firstNamed(out: string): string | undefined {
-  return (/^(?:Fix first|Suspects): +(\w+) /m.exec(out) ?? /^ +at (\w+) \(/m.exec(out))?.[1];
+  const listed = /^(?:Fix first|Suspects|Guesses): +(\w+) /m.exec(out);
+  return (listed ?? /^ +at (\w+) \(/m.exec(out))?.[1];
 }

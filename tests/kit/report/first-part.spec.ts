@@ -127,6 +127,12 @@ describe('the first part of a report', () => {
     expect(cards.map(({places, remark}) => ({places, remark})))
       .to.deep.equal([{places: [], remark: 'Looking for the function to fix…'}]);
   });
+
+  it('says on the site that the order of its suspects is a guess, once they are known', () => {
+    const fixFirst = {...SUSPECT, otherPlaces: ['help (skeleton/a.ts:9)'], isOrderOpen: true};
+    const [card] = describeProblems({problems: findProblems([failWithPlace()]), fixFirst});
+    expect(card!.remark).to.match(/^The order is a guess\./);
+  });
 });
 
 describe('the line of a passed test', () => {

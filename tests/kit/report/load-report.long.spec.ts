@@ -17,7 +17,8 @@ this file can run.
     3 |     return a;
 Hint    The indentation suggests that the block ends with line 3. Add the } where it belongs.
 `;
-const OF_TESTS = /Problem 1|A test fails|Replay|State|Fix first|Suspects|ran anyway|passed before/;
+const OF_TESTS =
+  /Problem 1|A test fails|Replay|State|Fix first|Suspects|Guesses|ran anyway|passed before/;
 const STEP = ['test', 'commit', '--step', '2'];
 
 /** Each row has a file, the text for its top, and a part of the report. */

@@ -146,6 +146,8 @@ describe('a brief report', () => {
       .to.include(`Fix first: ${PLACE}.\n`).and.not.include('Code ');
     expect(printed(ALL, withSuspect({otherPlaces, isUnsure: true})))
       .to.include(`Suspects:  ${PLACE}\n           ${OTHER_PLACE}\n`);
+    expect(printed(ALL, withSuspect({otherPlaces, isUnsure: true, isOrderOpen: true})))
+      .to.include(`Guesses:   ${PLACE}\n`).and.include('The order is a guess.');
   });
 
   it('prints all of a long list of suspects, several to a line', () => {

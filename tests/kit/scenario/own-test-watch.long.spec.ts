@@ -103,6 +103,6 @@ describe('a student\'s own scenario', () => {
     const {out} = flotilla(['test', 'mine', '--subject', copy.path]);
     fs.rmSync(path.join(copy.path, name));
     expect(out).to.include('> 4 | await cluster.one("x", 2)').and.include(`${name}:4:24  TS2345`);
-    expect(out).to.not.match(/Fix first|Suspects/);
+    expect(out).to.not.match(/Fix first|Suspects|Guesses/);
   });
 });

@@ -195,14 +195,14 @@ function describeNoReference(kit: () => EditedKit): void {
   it('is blamed on nobody, if a helper is missing', () => {
     writeDirectTest(kit(), 'GONE();');
     expect(run(kit())).to.include(`cannot tell whether the mistake is in your code or in ${DIRECT}`)
-      .and.not.match(/Suspects|Fix first|our code threw|The test itself|lab kit/);
+      .and.not.match(/Suspects|Guesses|Fix first|our code threw|The test itself|lab kit/);
   });
 
   it('keeps its suspect beside a doubt, if a student\'s value may be the cause', () => {
     writeDirectTest(kit(), 'index.toFixed();');
     kit().replace('ada/log.ts', LAST_INDEX, '$& return null as never;');
     expect(run(kit())).to.include(`the mistake could also be in ${DIRECT}`)
-      .and.match(/(Suspects|Fix first): lastIndex/);
+      .and.match(/(Suspects|Guesses|Fix first): lastIndex/);
   });
 }
 

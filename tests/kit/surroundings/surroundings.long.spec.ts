@@ -59,7 +59,7 @@ describe('the main job', () => {
   it('finds the mistake and the late day in plain surroundings', () => {
     const {release, testReport, handInReport, grade} = plain;
     expect(release).to.include.keys(`student-kit/skeleton/${LAB.mistake.file}`);
-    const advice = testReport.find(line => /^(Fix first|Suspects):/.test(line));
+    const advice = testReport.find(line => /^(Fix first|Suspects|Guesses):/.test(line));
     expect(advice).to.include(LAB.mistake.file);
     expect(handInReport.join('\n')).to.include(grade.labs[0]?.checksum);
     expect(grade.labs[0]?.points).to.be.above(LAB.points / 3).and.below(LAB.points);

@@ -45,6 +45,7 @@ function adviceLines(failed: readonly DraftResult[]): readonly string[] {
     `  "Fix first" is right in ${countRight(certain)}.`,
     `  The first name is right in ${countRight(failed)} reports.`,
     `  After "Suspects" it is right in ${countRight(labelled('Suspects'))}.`,
+    `  After "Guesses" it is right in ${countRight(labelled('Guesses'))}.`,
     `  Reports that blame an earlier lab: ${labelled('Fix an earlier lab').length}. ` +
       `Reports without a name: ${labelled('no name').length}.`,
   ];

@@ -18,7 +18,8 @@ import type {Draft} from './drafts-sample';
 import {STEPS, splitStep} from './drafts-stages';
 
 interface Advice {
-  readonly label: 'Fix first' | 'Suspects' | 'Fix an earlier lab' | 'no name' | 'unreadable';
+  readonly label:
+    'Fix first' | 'Suspects' | 'Guesses' | 'Fix an earlier lab' | 'no name' | 'unreadable';
   /** True if the first function that is named has one of the draft's mistakes. */
   readonly isRight: boolean;
 }
@@ -65,7 +66,7 @@ const PRINT_PROGRESS_FOLDER = `
   process.stdout.write(new ProgressStore(findSubject(process.argv[1])).folder);`;
 
 export function judgeAdvice(report: string, {step, mistakes}: Omit<Draft, 'name'>): Advice {
-  const advice = /^(Fix first|Suspects):.*/ms.exec(report);
+  const advice = /^(Fix first|Suspects|Guesses):.*/ms.exec(report);
   if (advice === null) {
     const label = /^Fix lab \w+ first/m.test(report) ? 'Fix an earlier lab' : 'no name';
     return {label, isRight: false};
@@ -80,7 +81,7 @@ export function judgeAdvice(report: string, {step, mistakes}: Omit<Draft, 'name'
 }
 
 export function measureNamedCode(report: string, {step, mistakes}: Omit<Draft, 'name'>): NamedCode {
-  const [advice = ''] = /^(?:Fix first|Suspects):.*(?:\r?\n +.*)*/m.exec(report) ?? [];
+  const [advice = ''] = /^(?:Fix first|Suspects|Guesses):.*(?:\r?\n +.*)*/m.exec(report) ?? [];
   const functions = new Set<string>();
   const lines = new Set<string>();
   for (const [, file = '', line] of advice.matchAll(/\(mine\/(.+?):(\d+)\)/g)) {

@@ -6,7 +6,10 @@
  * been used to find faults.
  * Read next: named-first.ts; ../baselines/baseline.ts.
  */
+import fs from 'node:fs';
+import path from 'node:path';
 import {expect} from 'chai';
+import {root} from '../../../../harness/host/register.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {bySize, itAtFullSize, kindsToTest} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
@@ -88,6 +91,14 @@ describe('the function to fix first', () => {
     expect(named).to.include({isUnsure: true}).and.not.have.property('line');
   });
 
+  it('is called a guess if a helper only reads what its caller has stored.', async () => {
+    const text = fs.readFileSync(path.join(root, 'reference/reads.ts'), 'utf8')
+      .replace('Math.max(round, this.answered.get(from) ?? 0)', 'this.round');
+    const {named} = await fixFirstFor({file: 'reads.ts', text}, '6', watchdog);
+    expect(named).to.include({isOrderOpen: true});
+    expect([named!.place, ...named!.otherPlaces!].join()).to.include('roundAnswered');
+  });
+
   it('is also found from the tests of a single step of the page.', async () => {
     const [solution, lab] = bySize<readonly [Solution, string]>(
       {usual: ['reference', '4'], full: ['unseen', '6']});
@@ -116,11 +127,17 @@ async function checkGroup(
   expectBaseline(baseline, results);
 }
 
+function countRight(found: readonly Named[]): string {
+  return `${found.filter(({rank}) => rank === 0).length} of ${found.length}`;
+}
+
 function printDetails(found: readonly Named[]): void {
   const sure = found.filter(({isNamed}) => isNamed);
-  const right = sure.filter(({rank}) => rank === 0);
+  const guesses = found.filter(({isOrderOpen}) => isOrderOpen);
+  const suspects = found.filter(named => !named.isNamed && !named.isOrderOpen);
   const distances = found.flatMap(({linesOff}) => linesOff ?? []);
   const near = distances.filter(distance => distance <= 2);
-  process.stdout.write(`"Fix first" is right in ${right.length} of ${sure.length}. ` +
+  process.stdout.write(`"Fix first" is right in ${countRight(sure)}, "Suspects" in ` +
+    `${countRight(suspects)}, and "Guesses" in ${countRight(guesses)}. ` +
     `A named line is within two lines in ${near.length} of ${distances.length}.\n`);
 }

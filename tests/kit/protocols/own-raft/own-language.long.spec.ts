@@ -87,7 +87,7 @@ describe('lab 12 in the student\'s language', () => {
     it('leaves the other labs, and a named raft.ts, to TypeScript', async () => {
       copyIn(SOLUTIONS, 'raft.py');
       const both = await run('test', 'warm-up', '12e');
-      expect(both.text).to.match(/Suspects: .*warm-up\/vote\.ts/);
+      expect(both.text).to.match(/(Suspects|Guesses): .*warm-up\/vote\.ts/);
       expect(both.text).to.match(/\b4 of 4 points/);
       const named = await run(...ALONE, '--program', 'raft.ts');
       expect(named.text).to.include('not written yet: createServer()');

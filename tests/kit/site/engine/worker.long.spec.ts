@@ -379,7 +379,9 @@ function testReports(shared: Shared): void {
   it('for a whole lab that fails', async () => {
     const generousVoter = withLine('server.votedFor = null;').files;
     const {lab, files, suspect} = bySize({
-      usual: {lab: 'warm-up', files: generousVoter, suspect: /(Suspects|Fix first): +onVoteForMe/},
+      usual: {
+        lab: 'warm-up', files: generousVoter, suspect: /(Suspects|Guesses|Fix first): +onVoteForMe/,
+      },
       full: {lab: '5', files: forgetfulVoter(), suspect: /Suspects: {2}handleRequestVote/},
     });
     expect(await expectSameReport(shared, {lab}, {...REFERENCE, ...files})).to.match(suspect);

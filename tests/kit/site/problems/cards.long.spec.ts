@@ -281,7 +281,7 @@ function testElection(shared: Shared): void {
     await student.press('election.ts', '#tabs');
     await student.paste(mutated('election.ts', 'servers.length / 2', 'servers.length / 2 - 1'));
     const report = await student.report();
-    const [, suspect] = /(?:Suspects|Fix first):\s+(\w+)/.exec(report)!;
+    const [, suspect] = /(?:Suspects|Guesses|Fix first):\s+(\w+)/.exec(report)!;
     const count = 1 + Number(/(\d+) other problem/.exec(report)![1]);
     expect(await page.innerText('#card .primary')).to.equal(`Go to ${suspect}`);
     expect(report.split('\n').at(-1)).to.equal(await student.verdict());

@@ -71,7 +71,7 @@ function mistakeRow(mistake: ClassMistake, view: ClassView, scope: ClassScope): 
   if (scope.lab === undefined) facts.push(`Lab ${mistake.lab}`);
   if (mistake.harm === 'data') facts.push(html`<span class="failed">Can lose data</span>`);
   if (suspect !== undefined) {
-    facts.push(html`suspect: <code translate="no">${brief(suspect, 60)}</code>`);
+    facts.push(html`suspect (a guess): <code translate="no">${brief(suspect, 60)}</code>`);
   }
   facts.push(html`<span class="cost">${describeCost(mistake)}</span>`);
   if (view.courseName !== undefined) {

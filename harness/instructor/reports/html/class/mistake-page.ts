@@ -92,10 +92,10 @@ function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Exce
     const file = labCode.open(place.file);
     return file?.hasLine(place.line) === true ? [quoteSuspect(file, place, remark)] : [];
   };
-  const isGuess = label === 'The most likely suspect';
+  const isGuess = label === 'Suspect (a guess)';
   const [first, ...rivals] = isGuess ? places : places.slice(0, 1);
   const quotes = [
-    ...first === undefined ? [] : quote(first, isGuess ? 'the most likely suspect' : ''),
+    ...first === undefined ? [] : quote(first, isGuess ? 'a suspect (a guess)' : ''),
     ...rivals.flatMap(place => quote(place, 'another suspect')),
   ];
   if (quotes.length > 0) return joinExcerpts(quotes);

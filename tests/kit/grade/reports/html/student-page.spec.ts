@@ -53,7 +53,7 @@ describe('the page of a student', () => {
 
     const unsure = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed, isUnsure: true}}));
-    expect(textOf(unsure)).to.include('The most likely suspect: advanceCommitIndex (commit.ts:61)')
+    expect(textOf(unsure)).to.include('Suspect (a guess): advanceCommitIndex (commit.ts:61)')
       .and.not.include('Fix first');
   });
 
