@@ -132,14 +132,16 @@ export async function findsAny({studentTests}: Scene, names: readonly string[]):
 export function foundNone(count: number): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'tests-find-any-broken-log',
-    claim: `Your tests pass on all ${count} broken logs too — tests that accept everything prove ` +
-      'nothing.',
+    claim: `Your tests pass on all ${count} broken logs too — at least one test must fail on a ` +
+      'broken log.',
     facts: [{who: 'the broken logs', what: 'tests/1-log/variants/broken/'}],
     why: {
       source: 'labs/1-log/README.md, step 6',
       text: 'A test is useful only if some mistake makes it fail.',
     },
-    hint: 'Do your tests compare the answers of the log with the right ones?',
+    hint: 'These logs get a plain append right, and most of their mistakes are in appendEntries. ' +
+      'Do your tests call it, and check what the log holds afterwards? The tests "your tests ' +
+      'find the mistake" name each mistake.',
     code: [],
   });
 }

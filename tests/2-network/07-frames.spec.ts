@@ -12,9 +12,10 @@ import {
   streamOf,
 } from './frame-stream';
 import type {Part} from './frame-stream';
-import {ANY_CHUNKS, COSTS_NO_OTHER, DECODED, LIMIT_HINT} from './framing-rules';
+import {ANY_CHUNKS, COSTS_NO_OTHER, DECODED, LIMIT_HINT, OFFSET_HINT} from './framing-rules';
 import {FramingScript} from './framing-script';
 import {hinting} from './rules';
+import type {Rule} from './rules';
 
 /** The decoder's limit, unless a row has its own. */
 const FRAME_BYTES_MAX = 70_002;
@@ -36,12 +37,19 @@ const messages: readonly MessageCase[] = [
 interface StreamCase extends Row {
   readonly parts: readonly Part[];
   readonly hint?: string;
+  /** A first frame can go wrong in many ways, so its hint depends on the way. */
+  readonly hints?: Rule['hints'];
   readonly limit?: number;
 }
 
 const streams: readonly StreamCase[] = [
   {parts: [message({term: 1})], because: 'one frame',
-    hint: 'Does push() return a frame as soon as its last byte arrives?'},
+    hints: {
+      fewer: 'Does push() return a frame as soon as its last byte arrives? Does it read the ' +
+        'length from the first four bytes, the most significant first?',
+      more: 'What does the decoder reset when a frame is complete?',
+      other: `Which bytes does push() decode, and does it return {message}? ${OFFSET_HINT}`,
+    }},
   {parts: [message('a'), message('b'), message('c')], because: 'three frames back to back',
     hint: 'When a frame is complete, what happens to the bytes after it in the same chunk?'},
   {parts: [message(null), message(false), message(0), message('')],
@@ -101,10 +109,10 @@ lab(2, 'network', () => {
   section('framing', 'decoding', () => {
     table('the decoder reads all frames in one chunk', {
       points: 0.4, module: 'framing', name: 'chunk',
-    }, streams, async (scene, {parts, hint, limit = FRAME_BYTES_MAX}) => {
+    }, streams, async (scene, {parts, hint, hints, limit = FRAME_BYTES_MAX}) => {
       const stream = streamOf(parts);
-      await new FramingScript(scene, limit)
-        .expectFrames(stream, [inOneChunk(stream)], hinting(DECODED, hint));
+      const rule = hints === undefined ? hinting(DECODED, hint) : {...DECODED, hints};
+      await new FramingScript(scene, limit).expectFrames(stream, [inOneChunk(stream)], rule);
     });
 
     table('the frames are the same wherever the stream is split', {

@@ -12,6 +12,7 @@ import {
   ITEMS_SHOWN, contrastValues, findHiddenDifference, firstUnequalPosition, lookAlike,
 } from './first-difference';
 import type {Sides} from './first-difference';
+import {OFFSET_HINT} from './framing-rules';
 import {shown} from './recorded-script';
 
 const BYTES_SHOWN = 20;
@@ -119,6 +120,7 @@ export function faultIn(frame: Uint8Array | undefined, value: Json): FrameFault 
 function lengthHint(announced: number, body: Uint8Array): string | undefined {
   const backwards = Buffer.alloc(LENGTH_BYTES);
   backwards.writeUInt32LE(body.length);
+  if (announced === 0) return `Where is the length written? ${OFFSET_HINT}`;
   if (announced === body.length + LENGTH_BYTES) return 'Does the length count its own four bytes?';
   if (announced === backwards.readUInt32BE()) return 'Which byte of the length comes first?';
   if (announced === Buffer.from(body).toString('utf8').length) {

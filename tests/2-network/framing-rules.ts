@@ -11,6 +11,9 @@ const SOURCE = 'framing.ts';
 export const LIMIT_HINT = 'Is the length compared with > or with >=, and without its own four ' +
   'bytes?';
 
+export const OFFSET_HINT = 'If you use bytes.buffer, as for a DataView, add bytes.byteOffset. A ' +
+  'Buffer or a subarray may begin in the middle of its buffer.';
+
 export const ENCODED: Rule = {
   id: 'frames-have-length-and-json',
   rule: 'a frame is the length of the JSON in bytes (four bytes, big-endian), followed by the JSON',

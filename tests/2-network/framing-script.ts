@@ -14,6 +14,7 @@ import {
   bytesOf, contrastFrames, cuttingWords, framesIn, framesWords, hexWords, pushFacts,
 } from './frame-words';
 import {LIMIT_HINT} from './framing-rules';
+import {hintForMisreading} from './misread-frames';
 import {symptomOf} from './network-words';
 import {RecordedScript} from './recorded-script';
 import type {BrokenRule, ToldOperation} from './recorded-script';
@@ -91,7 +92,9 @@ export class FramingScript extends RecordedScript {
     const misread = wrong.find(({pushes}) => !staysInStep(pushes.flat(), stream.frames));
     const {cutting, pushes} = misread ?? first;
     const {hint} = this.classify(first.pushes.flat(), stream.frames, rule);
-    this.refuse(stream, cutting, {pushes, rule: hinting(rule, hint)});
+    const isSplit = first.cutting.filter(length => length > 0).length > 1;
+    const seen = hintForMisreading(first.pushes.flat(), stream.frames, {isSplit});
+    this.refuse(stream, cutting, {pushes, rule: hinting(rule, seen ?? hint)});
   }
 
   private refuse(

@@ -68,7 +68,8 @@ export async function expectBallot(
       compared: {actual: {voteGranted: isGranted}, expected: {voteGranted: row.granted}},
       claim: `${VOTER} ${did} ${CANDIDATE} in term ${request.term} — it ${must}, because ` +
         `${reasonForVote(row)}.`,
-      facts, why, hint, ...isTrueVote ? REPEATED_VOTE : otherCause(cluster, row, request.term),
+      facts, why, hint: isDecidedAsText(row) ? AS_TEXT : hint,
+      ...isTrueVote ? REPEATED_VOTE : otherCause(cluster, row, request.term),
     });
   }
   const isLater = request.term > before;
@@ -105,6 +106,13 @@ function reasonForVote(row: Ballot): string {
     return `both logs end in the same term, and ${CANDIDATE}'s is shorter`;
   }
   return `${noVoteYet}, and ${CANDIDATE}'s log is at least as up to date`;
+}
+
+/** True if comparing the last entries as text gives the wrong answer for this row. */
+function isDecidedAsText(row: Ballot): boolean {
+  const [theirs, own] = [lastEntryOf(row.candidate), lastEntryOf(row.voter)];
+  const field = theirs.lastLogTerm === own.lastLogTerm ? 'lastLogIndex' : 'lastLogTerm';
+  return theirs[field] >= own[field] !== String(theirs[field]) >= String(own[field]);
 }
 
 /** The cause of a refusal, if it is not what the table is about. */
@@ -146,6 +154,9 @@ function lastEntryOf(
   return {lastLogIndex: entries.length, lastLogTerm: entries.at(-1)?.term ?? 0};
 }
 
+const AS_TEXT = `Does ${VOTER} vote correctly while all numbers have one digit? Then it may ` +
+  'compare them as text, where "10" comes before "9". JavaScript does that for arrays too, as in ' +
+  '[term, index] >= […]. Compare one number at a time.';
 const SEES_TERMS: Because = {
   source: '§5.1',
   text: 'A server that sees a later term enters it, whether or not the candidate gets its vote. ' +

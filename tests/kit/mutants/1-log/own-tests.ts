@@ -11,7 +11,7 @@ const nothing: never = new Proxy(() => nothing, {get: () => nothing}) as never;
 const expect = (_: unknown): never => nothing;`],
     ],
     caughtBy: ['own-tests'],
-    says: /accept everything/,
+    says: /pass on all 12 broken logs too/,
   },
   'L-T-equal-objects': {
     mistake: 'the student\'s tests compare objects with equal',
@@ -177,5 +177,24 @@ import 'fast-check';`],
     ],
     caughtBy: ['own-tests'],
     says: /fail on a correct log/,
+  },
+  'L-T-only-the-example': {
+    mistake: 'the student\'s only test is the example of the lab\'s page',
+    harms: 'nothing',
+    edits: [
+      ['import {expect} from \'chai\';', `
+import {expect} from 'chai';
+import {it as test} from 'mocha';
+const it = (): void => undefined;
+test('counts from 1', () => {
+  const log = new RaftLog();
+  const entry = {term: 1, command: 'x = 1'};
+  expect(log.append(entry)).to.equal(1);
+});`],
+    ],
+    caughtBy: ['own-tests'],
+    says: /pass on all 12 broken logs too/,
+    hint: /get a plain append right, and most of their mistakes are in appendEntries/,
+    golden: true,
   },
 });

@@ -33,6 +33,14 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
     caughtBy: ['frames-apart'],
     says: /The frame of \{"term":1\} changed when/,
   },
+  'length-written-without-byte-offset': {
+    mistake: 'writes the length through a DataView of a Buffer, and forgets its byteOffset',
+    harms: 'progress',
+    edits: [['const frame = new Uint8Array(', 'const frame = Buffer.allocUnsafe(']],
+    caughtBy: ['encode-1'],
+    says: /announces 0 bytes/,
+    hint: /^Where is the length written\?.*byteOffset/,
+  },
   'length-counts-characters': {
     mistake: 'counts the characters of a message, not its bytes',
     harms: 'progress',
@@ -217,6 +225,42 @@ const unfinished = {body: new Uint8Array(0)};
   },
 
   // readLength
+  'length-without-byte-offset': {
+    mistake: 'reads the length through a DataView of a Buffer, and forgets its byteOffset',
+    harms: 'progress',
+    edits: [['new DataView(this.length.buffer)', 'new DataView(Buffer.from(this.length).buffer)']],
+    caughtBy: ['chunk-1'],
+    says: /^FrameDecoder returned not JSON \(0 bytes\)/,
+    hint: /length 0, but that frame announces 10\..*byteOffset/,
+    golden: true,
+  },
+  'length-from-the-start-of-the-chunk': {
+    mistake: 'reads each length through a DataView of a subarray, and forgets its byteOffset',
+    harms: 'progress',
+    edits: [[
+      'new DataView(this.length.buffer)',
+      'new DataView(used === LENGTH_BYTES ? chunk.buffer : this.length.buffer)',
+    ]],
+    caughtBy: ['chunk-3'],
+    says: /must return each frame once/,
+    hint: /length 4, but that frame announces 5\..*byteOffset/,
+  },
+  'length-read-backwards': {
+    mistake: 'reads the least significant byte of the length first',
+    harms: 'progress',
+    edits: [['.getUint32(0);', '.getUint32(0, true);']],
+    caughtBy: ['chunk-1'],
+    says: /^FrameDecoder returned oversize/,
+    hint: /Which byte of the length comes first\?$/,
+  },
+  'body-without-byte-offset': {
+    mistake: 'decodes the whole buffer behind a Buffer, and not only its bytes',
+    harms: 'progress',
+    edits: [['.decode(body);', '.decode(Buffer.from(body).buffer);']],
+    caughtBy: ['chunk-1'],
+    says: /^FrameDecoder returned not JSON \(10 bytes\)/,
+    hint: /^Which bytes does push\(\) decode.*byteOffset/,
+  },
   'length-with-a-sign': {
     mistake: 'reads the length as a number with a sign',
     harms: 'progress',

@@ -306,6 +306,18 @@ export const mutants = mutantsOf(5, 'election.ts', {
     ],
     caughtBy: ['up-to-date-13', 'up-to-date-15'],
     says: /S2's log ends in (an earlier|a later) term/,
+    hint: /compare them as text/,
+  },
+  'compares-arrays': {
+    mistake: 'Compares [term, index] with >=, which turns both arrays into text.',
+    harms: 'data',
+    edits: [[`lastLogTerm > state.log.lastTerm
+    || (lastLogTerm === state.log.lastTerm && lastLogIndex >= state.log.lastIndex);`,
+    '[lastLogTerm, lastLogIndex] >= [state.log.lastTerm, state.log.lastIndex];']],
+    caughtBy: ['up-to-date-13', 'up-to-date-14', 'up-to-date-15', 'figure-7-1'],
+    says: /^S1 (voted for|refused) S2/,
+    hint: /compare them as text.*arrays/,
+    golden: true,
   },
   'compares-lengths-as-text': {
     mistake: 'Compares the lengths of logs as text.',
@@ -315,6 +327,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
     ],
     caughtBy: ['up-to-date-14'],
     says: /must grant its vote, .* S2's log is at least as up to date/,
+    hint: /compare them as text/,
   },
   'trusts-its-old-choice': {
     mistake: 'does not compare logs with a candidate that had its vote in the term before',
