@@ -13,7 +13,7 @@ import {kitModules, path, root} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {howMany} from '../world/text-layout';
 import type {Scene} from './definition';
-import {DIRECT_BOX, REJECTED} from './fault-watch';
+import {DIRECT_BOX, REJECTED, THROWN} from './fault-watch';
 import {folderOf, labNumbered} from './labs';
 import {scenario, section} from './language';
 import {isTimeout} from './loops';
@@ -122,7 +122,9 @@ export async function runInBox(
     news.isTimedOut = world.trace.steps
       .some(step => step.kind === 'effect' && isTimeout(step.effect));
     const stopped = {...found, story: news.story};
-    if (overrun === undefined) throw loadFailures().failureOfFault(error.parts, stopped);
+    if (overrun === undefined) {
+      throw withCauseOfThrow(loadFailures().failureOfFault(error.parts, stopped), news.story);
+    }
     const {failureOfOverrun} = require('./direct-overrun') as typeof import('./direct-overrun');
     throw failureOfOverrun(overrun, {...stopped, stack: error.parts.stack ?? []});
   }
@@ -130,6 +132,14 @@ export async function runInBox(
   const failed = {...found, story: news.story};
   if (mismatch !== undefined) throw loadFailures().failureOfMismatch(mismatch, failed);
   if (assertion !== undefined) throw loadFailures().failureOfAssertion(assertion, failed);
+}
+
+/** The line that threw may be correct, and have run only because of an earlier mistake. */
+function withCauseOfThrow(failure: LabFailure, story: CaseStory | undefined): LabFailure {
+  if (story?.causeOfThrow === undefined || failure.parts.rule !== THROWN) return failure;
+  const {text, hint, culprit} = story.causeOfThrow;
+  const functions = [culprit];
+  return new LabFailure({...failure.parts, functions, origin: {text, hint, functions}});
 }
 
 function loadFailures(): typeof import('./direct-failures') {

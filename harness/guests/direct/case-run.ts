@@ -9,7 +9,9 @@ import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
 import {CallCounts} from './call-counts';
 import type {CallBound} from './call-counts';
-import type {CaseStep, CaseStory, Mismatch, NotedSettings, Overrun} from './case-story';
+import type {
+  CaseStep, CaseStory, CauseOfThrow, Mismatch, NotedSettings, Overrun,
+} from './case-story';
 import {asCode, findDetail, findDifference} from './expected-values';
 import type {Difference} from './expected-values';
 
@@ -63,6 +65,7 @@ export class CaseRun {
   private readonly namesByValue = new Map<unknown, string>();
   private stretch: Stretch = {};
   private settings: NotedSettings = {};
+  private causeOfThrow: CauseOfThrow | undefined;
   /** The last `read` since the last step. Its text is the name of its result. */
   private lastRead: string | undefined;
   private isInStep = false;
@@ -188,6 +191,17 @@ export class CaseRun {
   noteSettings(settings: NotedSettings): void {
     this.settings = {...this.settings, ...settings};
     this.tellStory();
+  }
+
+  /** Gives a cause to any error that the student's code throws within the next `ms`. */
+  explainThrowWithin(ms: number, cause: CauseOfThrow): void {
+    if (this.tell === undefined) return;
+    const note = (causeOfThrow?: CauseOfThrow): void => {
+      this.causeOfThrow = causeOfThrow;
+      this.tellStory();
+    };
+    note(cause);
+    setTimeout(note, ms);
   }
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
@@ -357,9 +371,10 @@ export class CaseRun {
   }
 
   private tellStory(reading?: CaseStep): void {
-    const {state, steps, isInStep, settings, stretch: {situation}} = this;
+    const {state, steps, isInStep, settings, causeOfThrow, stretch: {situation}} = this;
     this.tell?.({
       state, steps, reading, isInStep, settings, ...situation !== undefined && {situation},
+      ...causeOfThrow !== undefined && {causeOfThrow},
     });
   }
 

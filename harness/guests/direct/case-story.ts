@@ -30,6 +30,17 @@ export interface CaseStory {
   readonly situation?: string | undefined;
   /** The settings that the last step's waits and limits come from. */
   readonly settings?: NotedSettings;
+  /** The cause of any error that the student's code throws now. */
+  readonly causeOfThrow?: CauseOfThrow | undefined;
+}
+
+/** An earlier mistake that makes correct code run at the wrong time. */
+export interface CauseOfThrow {
+  /** One or two sentences that the test knows to be true if anything throws. */
+  readonly text: string;
+  readonly hint: string;
+  /** The function that has that mistake: 'timing.leadershipEnded'. */
+  readonly culprit: string;
 }
 
 export interface Mismatch {

@@ -8,7 +8,7 @@ import {directCase} from '../../../harness/guests/direct/direct-test';
 import type {RunningServer} from '../../../harness/guests/direct/running-server';
 import {
   INTERVAL_MS, SETTINGS, SLACK_MS, expectAtMost, expectElectionTimeout, expectHeartbeats,
-  expectSent, leadAgain, noteSetting, requestsTo, startLeader, startServer,
+  expectSent, leadAgain, noteSetting, requestsTo, startLeader, startServer, stepDown,
 } from './running';
 
 const BEGAN = 'timing.leadershipBegan';
@@ -76,7 +76,7 @@ export const tests = [
   }, async run => {
     const leader = await startLeader(run);
     await run.wait(2 * SETTINGS.electionTimeoutMs);
-    leader.stepDown();
+    stepDown(run, leader);
     await expectElectionTimeout(run, leader, 'A leader has no election timer, and stepping down ' +
       'does not start one. This server may be the only one that can win the next election.');
   }),
