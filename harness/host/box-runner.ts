@@ -26,10 +26,10 @@ import type {SlowInput} from './watchdog';
 import {WorkLimit} from './work-limit';
 
 /**
- * Effects of one input; more is a flood, and the box is stopped. Answers to calls do not count:
- * there are no more of them than were asked for. Neither do prints, which must change no verdict.
+ * More effects of one input are a flood, which stops the box. Prints must change no verdict, so
+ * they do not count. Nor do answers to calls. Lab 7c allows a client 400 requests in two seconds.
  */
-const EFFECT_LIMIT = 20_000;
+const EFFECT_LIMITS = {client: 500, other: 20_000};
 /** Frames of an error's stack. */
 const STACK_FRAMES = 50;
 /** How often one input may be settled: as often, something causes itself for ever. */
@@ -330,12 +330,10 @@ export class BoxRunner implements LoadingBox {
   private emit(effect: Effect): void {
     if (this.dead) return;
     const isAnswer = effect.kind === 'result' || effect.kind === 'reject';
-    if (isAnswer || this.effectCount++ < EFFECT_LIMIT) {
-      this.effects.push(effect);
-      return;
-    }
+    const limit = this.spec.isClient === true ? EFFECT_LIMITS.client : EFFECT_LIMITS.other;
+    if (isAnswer || this.effectCount++ < limit) return void this.effects.push(effect);
     // The box is stopped first: a program that catches what is thrown here would go on and on.
-    const flood = new Error(`answered one input with more than ${EFFECT_LIMIT} effects`);
+    const flood = new Error(`answered one input with more than ${limit} effects`);
     this.stop(faultAt('flood', flood.message, flood.stack ?? '', this.spec));
     throw flood;
   }

@@ -54,6 +54,8 @@ export interface BoxSpec {
   readonly isRealTime?: boolean;
   /** Only a run that cannot cost points may set this. */
   readonly fewTurns?: FewTurns;
+  /** A client has one operation at a time, so far fewer effects of one input are a flood. */
+  readonly isClient?: boolean;
 }
 
 export interface BootInput {

@@ -2,13 +2,15 @@
  * Leaves out a lab's long tests once its failures have taken longer than the whole lab should.
  *
  * If no client ever gets an answer, dozens of long tests wait for their deadlines, and all say the
- * same. A run that was stopped as a runaway counts as slow, however early that was.
+ * same. A run that was stopped as a runaway counts as slow, however early that was. A flood of a
+ * client does not, because its box stops after a few hundred requests in every test.
  * Promises: it counts events, never seconds. Short tests always run. Grading leaves out nothing.
  * Read next: turns.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
+import {isClient} from '../scenario/fault-watch';
 import {isRunaway} from '../scenario/loops';
-import type {ScenarioResult} from '../scenario/outcome';
+import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
 
 /** The reference needs about this many events for all tests of lab 7c. */
@@ -23,7 +25,8 @@ export class SlowFailures {
 
   note(definition: ScenarioDefinition, {verdict, shown}: ScenarioResult): void {
     if (verdict !== 'failed') return;
-    const events = Math.max(shown.events, isRunaway(shown) ? RUNAWAY_EVENTS : 0);
+    const isSlow = isRunaway(shown) && !endedInFloodOfClient(shown);
+    const events = Math.max(shown.events, isSlow ? RUNAWAY_EVENTS : 0);
     this.eventsByPart.set(partOf(definition), [...this.eventsOfFailures(definition), events]);
   }
 
@@ -44,6 +47,11 @@ export class SlowFailures {
   private eventsOfFailures(definition: ScenarioDefinition): readonly number[] {
     return this.eventsByPart.get(partOf(definition)) ?? [];
   }
+}
+
+function endedInFloodOfClient({failure}: Outcome): boolean {
+  return failure?.trace.steps.some(step => step.kind === 'effect' &&
+    step.effect.kind === 'fault' && step.effect.fault === 'flood' && isClient(step.box)) === true;
 }
 
 function partOf({lab, part = ''}: ScenarioDefinition): string {

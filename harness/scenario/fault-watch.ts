@@ -174,12 +174,22 @@ const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
 const RECORDS_SHOWN = 3;
 const RECORD_LENGTH_MAX = 72;
 
-const CLIENT = /^C\d+$/;
+export function isClient(box: BoxId): boolean {
+  return /^C\d+$/.test(box);
+}
 
 const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
   rule: 'a client must survive every input',
   why: 'A thrown error ends this client. Its caller never learns whether the open operation was ' +
     'done, and cannot start another.',
+};
+
+const FLOOD_OF_CLIENT: Omit<Rule, 'id'> = {
+  rule: 'a client must wait between its requests',
+  why: 'Each request is an effect. No results can arrive and no timer can fire while your code ' +
+    'keeps sending.',
+  hint: 'Does the loop that sends await its wait? Is that a new promise each time? One that has ' +
+    'resolved already does not wait.',
 };
 
 /** The reason that servers are given which no paper describes. */
@@ -193,7 +203,8 @@ function threwWhileLoading({fault, isOfLoading}: Fault): boolean {
 function ruleOf(box: BoxId, effect: Fault, fault: Told): Omit<Rule, 'id'> {
   if (threwWhileLoading(effect)) return THROW_WHILE_LOADING;
   if (effect.isOfLoading === true && isLoop(effect)) return LOOP_WHILE_LOADING;
-  if (fault === 'throw' && CLIENT.test(box)) return THROW_OF_CLIENT;
+  if (fault === 'throw' && isClient(box)) return THROW_OF_CLIENT;
+  if (fault === 'flood' && isClient(box)) return FLOOD_OF_CLIENT;
   const isObject = box === OBJECT || isLoop(effect) && box === DIRECT_BOX;
   return isObject ? OF_OBJECTS[fault] ?? RULES[fault] : RULES[fault];
 }

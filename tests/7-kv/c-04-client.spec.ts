@@ -18,6 +18,7 @@ import {
   LATE_ANSWERS, PATIENCE_MS, TIMEOUT_MS, expectRetry, expectRetryAfterLateResults,
 } from './c-request-timers';
 import {expectOneQuestion, expectOperation, expectSame, expectSerial} from './c-same-request';
+import {expectOwnWrites} from './c-two-clients';
 
 const ONE = {
   servers: 3, serversPlayed: true, clients: 1, requestTimeoutMs: TIMEOUT_MS,
@@ -312,7 +313,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('each client has its own clientId, and a new one after a restart', {
-      ...ONE, clients: 3, points: 0.1, name: 'own-ids',
+      ...ONE, clients: 3, points: 0.05, name: 'own-ids',
     }, async scene => {
       const servers = new PlayedServers(scene);
       const {clients} = scene;
@@ -325,6 +326,10 @@ lab('7c', 'service', () => {
       }
       expectOwnIds(servers);
     });
+
+    scenario('two clients in one process each get their own write', {
+      ...ONE, points: 0.05, name: 'two-clients',
+    }, expectOwnWrites);
   });
 });
 

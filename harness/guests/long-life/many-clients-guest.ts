@@ -17,6 +17,8 @@ const LIMIT_BYTES = 100_000_000;
 const ENTRIES_UNTIL_SNAPSHOT = 10;
 /** This many entries are one step. Its counted limit stops a service that copies all its keys. */
 const ENTRIES_PER_STRETCH = 2_000;
+/** Played requests are no effects, so the limit of a client's box does not see them. */
+const REQUESTS_MAX = 500;
 
 export function boot(context: GuestContext): Guest {
   const service = new PlayedService(context);
@@ -102,11 +104,15 @@ class PlayedService {
 }
 
 /** A server answers each request at once. Stops at the first serial that does not rise. */
-async function performMany(count: number, {progress}: GuestContext): Promise<object | null> {
+async function performMany(count: number, {progress, halt}: GuestContext): Promise<object | null> {
   const requests: KvRequest[] = [];
   const client = new KvClient({
     self: 'C1', servers: ['S1'], requestTimeoutMs: 200, log: () => undefined,
-    send: (_to, message) => { if (message.type === 'KvRequest') requests.push(message); },
+    send: (_to, message) => {
+      if (message.type !== 'KvRequest' || requests.push(message) <= REQUESTS_MAX) return;
+      const flood = new Error(`sent more than ${REQUESTS_MAX} requests without waiting`);
+      halt?.(Object.assign(flood, {name: 'Flood'}));
+    },
   });
   const serials = new RisingSerials();
   for (let operation = 1; operation <= count; operation++) {

@@ -63,7 +63,7 @@ export function setStageOn<OwnCluster extends TimedCluster>(
   });
   const clients = new Clients({
     world, servers, clients: boxNames('C', options.clients), isAsked: options.clients !== undefined,
-    specOf: id => specOf(id, 'client.ts'),
+    specOf: id => ({...specOf(id, 'client.ts'), isClient: true}),
   });
   return {
     verbs: {cluster, clients}, spared: SPARED, requests, isUntimed: !isTimed,

@@ -124,7 +124,8 @@ function stageOfShards(
   const shards = new Shards(world, boxesOf(asked), {ledger, byHand, groupServers});
   for (const id of shards.servers.filter(one => !world.boxes.includes(one))) {
     const program = isSearched ? 'any-program.ts' : PROGRAMS[id[0]!]!;
-    world.add(specOf(id, `shards/${program}`), shards.servers);
+    const isClient = program === PROGRAMS['C'];
+    world.add({...specOf(id, `shards/${program}`), isClient}, shards.servers);
   }
   world.observe(groupServers.outside(new ShardsWatch(ledger, world.isChecked, {isUnjudged})));
   return {

@@ -134,6 +134,15 @@ ${SAVES}`]]},
     ]]},
   },
   {
+    id: 'id-from-name-and-constant',
+    change: 'a clientId is side.self and a random constant of the module',
+    edits: {'kv-client.ts': [
+      ['Math.random().toString(36).slice(2, 10)', 'PROCESS_ID'],
+      ['const REST_SHARE', 'const PROCESS_ID = crypto.randomUUID();\nconst REST_SHARE'],
+    ]},
+    allowedBy: {page: 'labs/7-kv/c-service.md', says: 'each with its own `side.self`'},
+  },
+  {
     id: 'latest-snapshots', change: 'a snapshot is due at twice snapshotBytes',
     edits: {'kv-server.ts': [snapshotAt(2)]},
   },

@@ -191,6 +191,7 @@ export const BULLETS_BY_PAGE: Readonly<Record<string, readonly Bullet[]>> = {
       'Whenever it has waited, it can ask any server.'],
     [LIMIT, 'A test restarts one client 40 times.'],
     [LIMIT, 'In two seconds without a leader, a client sends at most 200 requests.'],
+    [LIMIT, 'A client that sends more than 500 requests without waiting is stopped.'],
     [['latest-snapshots'],
       'In the first condition, the limit may be anywhere from `snapshotBytes` to twice as much.'],
     [LIMIT,

@@ -7,11 +7,16 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {openReport} from '../../../harness/report/console-report';
+import {SlowFailures} from '../../../harness/runner/slow-failures';
 import {Turns} from '../../../harness/runner/turns';
 import type {ScenarioDefinition, Scene} from '../../../harness/scenario/definition';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import type {RuleId} from '../../../harness/world/lab-failure';
+import {allMutants, layOver} from '../mutants/lay-over';
 
 interface Run {
   readonly failures: number;
@@ -77,6 +82,22 @@ describe('a run with slow failures', () => {
     const text = await reportOf({failures: 3, eventsEach: 800, rule: 'answers-end-an-exchange'});
 
     expect(text).to.include('1 passed, 3 failed, 1 skipped');
+  });
+
+  it('leaves out nothing after floods of a client, which are stopped early', async () => {
+    const subject = layOver(allMutants().find(({id}) => id === 'c-sends-without-waiting')!);
+    const host = new InProcessHost();
+    const test = registry.find(findLab('7'), 'hears-nothing');
+    const result = await resultOf(test, {subject, host, explain: false});
+    const failures = new SlowFailures();
+    for (let count = 0; count < 70; count++) failures.note(test, result);
+    const long = scenario('long', 'c', ({cluster}) => cluster.runFor(10_000));
+
+    const isLeftOut = await failures.leavesOut(long, {subject, host});
+    await host.close();
+
+    expect(result.verdict).to.equal('failed');
+    expect(isLeftOut).to.equal(false);
   });
 
   for (const [reason, run] of Object.entries<Run>({

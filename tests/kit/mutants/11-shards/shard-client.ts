@@ -119,4 +119,14 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     says: /once, but it was performed twice — every write needs a session/,
     golden: true,
   },
+  'asks-without-waiting': {
+    mistake: 'Asks a group in a loop that awaits neither the reply nor the pause.',
+    harms: 'progress',
+    edits: [
+      ['const reply = await side.ask(', 'const reply = side.ask('],
+      ['      this.known = undefined;\n      await side.wait', '      void side.wait'],
+    ],
+    caughtBy: ['answer-lost'],
+    says: /^C\d answered one input with more than 500 effects/,
+  },
 });

@@ -75,4 +75,35 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     caughtBy: ['own-ids'],
     says: /reused its old clientId/,
   },
+  'c-one-id-for-the-module': {
+    mistake: 'Draws one clientId when its file is loaded, for all clients of the process.',
+    harms: 'data',
+    edits: [
+      ['`${side.self}-${Math.random().toString(36).slice(2, 10)}`', 'CLIENT_ID'],
+      ['const REST_SHARE', 'const CLIENT_ID = crypto.randomUUID();\nconst REST_SHARE'],
+    ],
+    caughtBy: ['two-clients'],
+    says: /^C2 and C3 both have the clientId/,
+    golden: true,
+  },
+  'c-one-timer-for-the-module': {
+    mistake: 'Keeps its timer outside the class, so that each client stops that of the other.',
+    harms: 'progress',
+    edits: [
+      ['const REST_SHARE', 'let timer: ReturnType<typeof setTimeout>;\nconst REST_SHARE'],
+      ['clearTimeout(this.timer)', 'clearTimeout(timer)'],
+      ['this.timer = setTimeout', 'timer = setTimeout'],
+    ],
+    caughtBy: ['two-clients'],
+    says: /^C2 did not get its own outcome while another client ran/,
+    golden: true,
+  },
+  'c-sends-without-waiting': {
+    mistake: 'Sends its request in a loop that never waits.',
+    harms: 'progress',
+    edits: [['      this.ask(this.asked);', '      while (this.open) this.ask(this.asked);']],
+    caughtBy: ['hears-nothing', 'extreme-sessions'],
+    says: /^C1 answered one input with more than 500 effects|sent more than 500 requests without/,
+    golden: true,
+  },
 });
