@@ -7,9 +7,13 @@
  */
 import {stemmer} from 'stemmer';
 
+/** A section of the paper is one word: '§7', '§ 5.4.2', or '5.3' without the sign. */
+const SECTION = /§ ?\d+(?:\.\d+)*|\d+(?:\.\d+)+/u;
+const SECTION_START = /^§ ?|^(?=\d+\.\d)/;
 /** The forms are '2PC', 'RPCs' and 'Index'. The ending of "leader's" or "don't" is no word. */
-const WORD =
-  /\p{L}*\p{N}[\p{L}\p{N}]*|\p{Lu}{2,}s?(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+|['’](?:s|t|ll|re|ve)\b/gu;
+const PLAIN_WORD =
+  /\p{L}*\p{N}[\p{L}\p{N}]*|\p{Lu}{2,}s?(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+|['’](?:s|t|ll|re|ve)\b/u;
+const WORD = new RegExp(`${SECTION.source}|${PLAIN_WORD.source}`, 'gu');
 const NAME = /\b[A-Za-z][a-z]+(?:[A-Z][a-z]+)+\b/g;
 const APOSTROPHE = /^['’]/;
 const JOINING_GAP = /^[ _-]?$/;
@@ -56,7 +60,7 @@ export function listCamelCaseNames(text: string): readonly Word[] {
 }
 
 export function spellWord(word: string): Spelled {
-  const spelling = word.toLowerCase();
+  const spelling = word.toLowerCase().replace(SECTION_START, '§');
   const stem = stemsBySpelling.get(spelling) ?? stemmer(BASE_FORMS.get(spelling) ?? spelling);
   stemsBySpelling.set(spelling, stem);
   return {spelling, stem};

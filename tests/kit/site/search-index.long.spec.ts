@@ -141,6 +141,18 @@ describe('the search of the whole book', () => {
       expect(pieces.map(piece => piece.text).join('')).to.match(title);
     });
   }
+
+  for (const [query, section] of [
+    ['§5.3', '§5.3'], ['§ 5.3', '§5.3'], ['5.3', '§5.3'], ['§5.4.2', '§5.4.2'], ['§7', '§7'],
+  ] as const) {
+    it(`finds the passages that cite ${section} for "${query}"`, () => {
+      const hits = index.search(query).hits.slice(0, 5);
+      expect(hits).to.have.length(5);
+      for (const {title, excerpt} of hits) {
+        expect(showMarks([...title, ...excerpt])).to.include(`[${section}]`);
+      }
+    });
+  }
 });
 
 describe('the search\'s passages', () => {
