@@ -17,6 +17,7 @@ import {
   wrapWithCommand,
 } from './step-words';
 import {NO_STEP, isFinale, isOptionalReading} from './units';
+import {describeUntested} from './untested-words';
 import {listStepsOnWay} from './way-progress';
 import {isLabOnShortWay, isSkippedStep} from './ways';
 import type {WayName} from './ways';
@@ -49,10 +50,17 @@ export function overviewLines(
   if (later.length > 0) lines.push('', 'After the short way:', ...later.flatMap(rowsOf));
   const pointsMax = sumPoints(core.map(standing => ({points: standing.pointsMax})));
   const total = `${sumPoints(core)} of ${pointsMax} ${describeHomePoints()} in your last runs`;
-  if (pointsMax > 0) lines.push(total);
-  if (finale.length > 0) lines.push('', 'The finale:', ...finale.flatMap(rowsOf));
-  if (optional.length > 0) lines.push('', 'Optional:', ...optional.flatMap(rowsOf));
+  if (pointsMax > 0) lines.push(total, ...untestedLines(core, look));
+  for (const [heading, group] of [['The finale:', finale], ['Optional:', optional]] as const) {
+    if (group.length === 0) continue;
+    lines.push('', heading, ...group.flatMap(rowsOf), ...untestedLines(group, look));
+  }
   return lines;
+}
+
+function untestedLines(standings: readonly Standing[], look: Look): readonly string[] {
+  const sentences = describeUntested(standings);
+  return sentences.length === 0 ? [] : fitted([sentences.join(' ')], look);
 }
 
 function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly string[] {
@@ -219,12 +227,13 @@ export function placeOfNext({standing: {unit}, step}: Next): string {
 }
 
 function taskInWatch({standing, step}: Next): string {
-  const {unit, steps, hasTypeErrors} = standing;
+  const {unit, steps, hasTypeErrors, mayHaveFixedTypes} = standing;
   const {waitsFor} = steps.find(tally => tally.step === step) ?? standing;
   if (waitsFor?.file) {
     return `Read ${unit.page}, write ${waitsFor.functionName}() in ${waitsFor.file}, and save.`;
   }
-  return hasTypeErrors ? 'Fix the type errors, and save.' : `Read ${unit.page}.`;
+  if (hasTypeErrors && !mayHaveFixedTypes) return 'Fix the type errors, and save.';
+  return `Read ${unit.page}.`;
 }
 
 function taskOf({standing, step}: Next): string {
@@ -234,6 +243,7 @@ function taskOf({standing, step}: Next): string {
     return 'Some tests passed before your last edit, so run them all again';
   }
   if (lacksNoStep || (total > 0 && passed === total)) {
+    if (standing.mayHaveFixedTypes) return 'Your code has changed since its type check, so run';
     return 'Fix the type errors that this command shows';
   }
   const {failed, mayBeFixed, waitsFor} =

@@ -40,6 +40,8 @@ export interface TestRecord {
   readonly code?: string | undefined;
   /** The events of all its seeds. Absent if they do not show how long it takes. */
   readonly events?: number | undefined;
+  /** An endless loop kept it from running. Its pass on other code then earns nothing. */
+  readonly isSkippedAfterLoop?: boolean;
 }
 
 /** The site's page cannot parse code, so it reads here what the files meant to the last run. */
@@ -56,6 +58,8 @@ export interface UnitRecord {
   /** A run's files are kept as long as one of its verdicts is. */
   readonly filesByOrder: Readonly<Record<RunNumber, DigestsByFile>>;
   readonly hasTypeErrors?: boolean;
+  /** These files had the type errors. Records of version 0.12.0 and before do not name them. */
+  readonly typeErrorFiles?: readonly string[] | undefined;
   readonly lastSeen?: SeenCode | undefined;
   /** These steps were done at some time before the last run. */
   readonly passedSteps?: readonly number[] | undefined;
@@ -69,6 +73,8 @@ export interface UnitRun extends Omit<UnitRecord, 'filesByOrder' | 'passedFuncti
   /** Tests without a result keep their verdicts. */
   readonly results: readonly (ScenarioResult & Pick<TestRecord, 'canLoseData' | 'code'>)[];
   readonly files: DigestsByFile;
+  /** The names of the tests that the run has skipped because of an endless loop. */
+  readonly skippedAfterLoop?: readonly string[];
 }
 
 export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecord {
@@ -77,7 +83,7 @@ export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecor
   const tests = run.tests.map((test): TestRecord => {
     const result = run.results.find(({name}) => name === test.name);
     if (test.postponedForLab !== undefined) return test;
-    if (!result) return {...record?.tests.find(({name}) => name === test.name), ...test};
+    if (!result) return keepVerdict(test, record, run);
     const {verdict, canLoseData, code, seedsRun, shown} = result;
     const hasHiddenCost = shown.hasLongLife === true || shown.searches !== undefined;
     return {
@@ -92,14 +98,26 @@ export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecor
     };
   });
   const filesByRun = {...record?.filesByOrder, [runNumber]: run.files};
-  const runsWithVerdicts = new Set(tests.map(test => test.order));
-  const keptFiles = Object.entries(filesByRun).filter(([key]) => runsWithVerdicts.has(Number(key)));
+  const keptRuns = new Set(tests.map(test => test.order));
+  // A later unit's run repeats these tests, but not the type check.
+  if (record?.hasTypeErrors === true) keptRuns.add(record.order);
+  const keptFiles = Object.entries(filesByRun).filter(([key]) => keptRuns.has(Number(key)));
   const filesByOrder = Object.fromEntries(keptFiles);
   const passedFunctions = record?.passedFunctions;
   return {
     order: runNumber, tests, hasTypeErrors, filesByOrder, lastSeen, passedSteps, passedFunctions,
     ...passedOnShortWay && {passedOnShortWay},
   };
+}
+
+/** A test stays marked as skipped until it runs, or until the code of its verdict is back. */
+function keepVerdict(test: TestRecord, record: UnitRecord | undefined, run: UnitRun): TestRecord {
+  const known = record?.tests.find(({name}) => name === test.name);
+  const {isSkippedAfterLoop: wasSkipped = false, ...kept} = {...known, ...test};
+  if (!wasSkipped && !run.skippedAfterLoop?.includes(test.name)) return kept;
+  const isOfThisCode = record !== undefined && kept.verdict !== undefined &&
+    listChangesForTest({...record, lastSeen: run.lastSeen}, kept, run.files).length === 0;
+  return isOfThisCode ? kept : {...kept, isSkippedAfterLoop: true};
 }
 
 /** A unit's steps may run again in a later unit's run, which leaves `order` as it is. */

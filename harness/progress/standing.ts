@@ -44,6 +44,15 @@ export interface BrokenStep {
   readonly mayBeFixed: boolean;
 }
 
+/** These count the tests that have no verdict on today's code. Postponed tests are left out. */
+export interface Untested {
+  /** Their last verdicts still count. */
+  readonly outdated: number;
+  readonly unrun: number;
+  /** These earn nothing, even if they have passed on other code. */
+  readonly skippedAfterLoop: number;
+}
+
 export interface Standing extends Tally {
   readonly unit: Unit;
   /** The number of its last run, or 0 if it has never run. */
@@ -70,7 +79,10 @@ export interface Standing extends Tally {
   readonly postponedSteps: readonly Step[];
   /** These tests are in steps on the way, but need a skipped one. No tally counts them. */
   readonly postponedTests: readonly CurrentTest[];
+  readonly untested: Untested;
   readonly hasTypeErrors: boolean;
+  /** True if a file has changed since the type errors were found. */
+  readonly mayHaveFixedTypes: boolean;
   /** The numbers of the steps whose tests its last run had. */
   readonly lastRunSteps: readonly number[];
 }
@@ -84,10 +96,11 @@ export function standingOf(
   const postponedSteps = unit.steps.filter(({number, greps}) =>
     greps.length > 0 && isSkippedStep(unit, number, way) && !review.passedSteps.includes(number));
   const postponedTests = tests.filter(test => test.isPostponed);
-  const outdatedTests = review.outdatedTests
-    .filter(test => !postponedSteps.some(({number}) => number === test.stepNumber));
+  const isOnWay = (test: CurrentTest): boolean =>
+    !postponedSteps.some(({number}) => number === test.stepNumber);
+  const outdatedTests = review.outdatedTests.filter(isOnWay);
   const tally = tallyOf(tests);
-  const scored = withScoredSteps(unit, withOpenSteps(unit, tests, postponedSteps));
+  const scored = withScoredSteps(unit, withCountedVerdicts(unit, tests, postponedSteps));
   const {earned, uncapped, stepGains} = scorePart(scored, {cap: unit.cap});
   const steps = unit.steps.map(step =>
     ({step, ...tallyOf(tests.filter(test => test.stepNumber === step.number))}));
@@ -97,7 +110,10 @@ export function standingOf(
   return {
     ...tally, ...review, unit, steps, outdatedTests, postponedSteps, postponedTests,
     lastRunSteps: [...new Set(lastRunTests.map(test => test.stepNumber))],
+    untested: countUntested(tests.filter(isCounted).filter(isOnWay)),
     hasTypeErrors: record?.hasTypeErrors === true,
+    mayHaveFixedTypes: record?.hasTypeErrors === true &&
+      filesChangedSince(record, record.order, filesNow).length > 0,
     state: tally.state === 'done' && record?.hasTypeErrors ? 'begun' : tally.state,
     order: record?.order ?? 0,
     points: roundPoints(earned),
@@ -110,18 +126,32 @@ export function standingOf(
   };
 }
 
-/** A run of a lab on the way leaves its postponed steps out. So trying one changes no points. */
-function withOpenSteps(
+/**
+ * Drops the verdicts that earn nothing. A run of a lab on the way leaves its postponed steps out,
+ * so trying one changes no points.
+ */
+function withCountedVerdicts(
   {lab}: Unit, tests: readonly CurrentTest[], postponedSteps: readonly Step[],
 ): readonly TestRecord[] {
-  if (!isLabOnShortWay(lab.number)) return tests;
+  const openSteps = isLabOnShortWay(lab.number) ? postponedSteps : [];
   return tests.map(test => {
-    const {name, title, points, stepNumber} = test;
-    return postponedSteps.some(({number}) => number === stepNumber) ? {name, title, points} : test;
+    const {name, title, points, stepNumber, verdict} = test;
+    const isOpen = openSteps.some(({number}) => number === stepNumber);
+    const hasLostPass = verdict === 'passed' && test.isSkippedAfterLoop === true;
+    return isOpen || hasLostPass ? {name, title, points} : test;
   });
 }
 
-/** A test counts with its last verdict, as in the sum, even if it is outdated. */
+function countUntested(tests: readonly CurrentTest[]): Untested {
+  const others = tests.filter(test => test.isSkippedAfterLoop !== true);
+  return {
+    outdated: others.filter(test => test.verdict !== 'not written' && hasChanged(test)).length,
+    unrun: others.filter(({verdict}) => verdict === undefined).length,
+    skippedAfterLoop: tests.length - others.length,
+  };
+}
+
+/** A step counts the same verdicts as the sum, even outdated ones. */
 function withScoredSteps(
   {lab, part, hasStepPoints}: Unit, tests: readonly TestRecord[],
 ): readonly ScoredTest[] {
@@ -141,7 +171,10 @@ function listCurrentTests(
       isPostponedTest({lab: unit.lab.number, step: stepNumber, waitsFor: test.waitsFor}, way);
     // The function may be written by now.
     const waitsFor = changedFiles.length > 0 && !isPostponed ? undefined : test.waitsFor;
-    return {...test, waitsFor, changedFiles, stepNumber, isPostponed};
+    // The student may have undone the edit that brought the loop.
+    const isSkippedAfterLoop = test.isSkippedAfterLoop === true &&
+      (test.verdict === undefined || changedFiles.length > 0);
+    return {...test, waitsFor, changedFiles, stepNumber, isPostponed, isSkippedAfterLoop};
   });
 }
 

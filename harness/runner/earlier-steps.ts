@@ -6,12 +6,13 @@
  * A step that was never done runs only until a test shows that it is still open.
  * Read next: step-code.ts, which decides what has changed; run-progress.ts.
  */
-import type {Standing} from '../progress/standing';
+import type {CurrentTest, Standing} from '../progress/standing';
 import type {Unit} from '../progress/units';
 import {output} from '../report/output';
 import {SHORT_EVENTS} from '../scenario/bounded-runs';
+import type {ScenarioDefinition} from '../scenario/definition';
 import {LoopGuard} from '../scenario/first-tries';
-import {endedInLoop, endedInTimeout} from '../scenario/loops';
+import {endedInLoop} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
@@ -29,42 +30,57 @@ export interface Recheck extends Pick<ResultOptions, 'subject' | 'host'> {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface Rechecked {
+  readonly resultsByUnit: ReadonlyMap<Unit, readonly ScenarioResult[]>;
+  /** These tests would have run, but each might have waited for the same endless loop. */
+  readonly skippedAfterLoop: readonly ScenarioDefinition[];
+}
+
 /** @param standings have only the outdated tests that come before the asked ones. */
 export async function recheckSteps(
   standings: readonly Standing[], recheck: Recheck,
-): Promise<ReadonlyMap<Unit, readonly ScenarioResult[]>> {
+): Promise<Rechecked> {
   const {subject, host, asked, signal} = recheck;
   const resultsByUnit = new Map<Unit, ScenarioResult[]>();
+  const skippedAfterLoop: ScenarioDefinition[] = [];
   const guard = new LoopGuard();
   const running = {subject, host, explain: false, keepsPrints: true};
+  let hasLooped = false;
   for (const standing of standings) {
     const {unit, outdatedTests, passedSteps} = standing;
     const results: ScenarioResult[] = [];
     resultsByUnit.set(unit, results);
     let runsLongTests = unit === asked || hasOwnEdit(standing, asked, subject);
     const openSteps = new Set<number>();
-    for (const {name, verdict, stepNumber, events = Infinity} of outdatedTests) {
-      if (openSteps.has(stepNumber)) continue;
-      // A test that has failed always runs, so that its fix is noticed.
-      if (verdict === 'passed' && events > SHORT_EVENTS && !runsLongTests) continue;
-      const definition = registry.homeScenariosOf(unit).find(test => test.name === name);
+    for (const test of outdatedTests) {
+      const {name, stepNumber} = test;
+      if (openSteps.has(stepNumber) || (isLongPass(test) && !runsLongTests)) continue;
+      const definition = registry.homeScenariosOf(unit).find(other => other.name === name);
       if (definition === undefined) continue;
       // A long test might wait for the endless loop that has broken its step.
       if (definition.options.isLong === true && isKnownBroken(standing, stepNumber)) continue;
+      if (hasLooped) {
+        skippedAfterLoop.push(definition);
+        continue;
+      }
       signal?.throwIfAborted();
       output.showProgress(`Testing ${unit.heading} again, because its code has changed`);
       const result = await guard.run(definition, running, code => resultOf(definition, code));
-      if (result === undefined) return resultsByUnit;
-      results.push(result);
-      // Each further test might wait for the same loop.
-      if (endedInLoop(result.shown) || endedInTimeout(result.shown)) return resultsByUnit;
-      if (result.verdict === 'passed') continue;
+      if (result === undefined) skippedAfterLoop.push(definition);
+      else results.push(result);
+      hasLooped = result === undefined || endedInLoop(result.shown);
+      if (hasLooped || result?.verdict === 'passed') continue;
       if (passedSteps.includes(stepNumber)) runsLongTests = false;
       else openSteps.add(stepNumber);
     }
     if (results.filter(({verdict}) => verdict === 'failed').length >= FAILURES_MAX) break;
   }
-  return resultsByUnit;
+  return {resultsByUnit, skippedAfterLoop};
+}
+
+/** A test that has failed or has lost its points always runs, so that the fix is noticed. */
+function isLongPass({verdict, isSkippedAfterLoop, events = Infinity}: CurrentTest): boolean {
+  return verdict === 'passed' && isSkippedAfterLoop !== true && events > SHORT_EVENTS;
 }
 
 function isKnownBroken({brokenSteps}: Standing, stepNumber: number): boolean {

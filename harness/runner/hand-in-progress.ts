@@ -45,6 +45,10 @@ export class HandInProgress {
     if (program === undefined) this.resultsByTest.set(test, result);
   }
 
+  noteLoopSkip(test: ScenarioDefinition): void {
+    this.progress.noteLoopSkip(test);
+  }
+
   /** @param typeErrors are those of the files that the grader checks. */
   async save(options: ResultOptions, typeErrors: readonly TypeError[]): Promise<void> {
     const counted = [...this.progress.codeByUnit.keys()].filter(unit => this.isCounted(unit));

@@ -141,8 +141,9 @@ async function countLab(named: NamedLab, {progress, ...options}: Counting): Prom
     if (isPostponed(definition, result, progress.store)) postponed++;
     else notWritten++;
   }
-  const skipped = all.slice(results.length).map(describeScenario);
-  const chosen = [...results, ...skipped];
+  const skipped = all.slice(results.length);
+  for (const definition of skipped) progress.noteLoopSkip(definition);
+  const chosen = [...results, ...skipped.map(describeScenario)];
   return {
     named, failed, notWritten, postponed,
     notLoaded: results.filter(({shown}) => failedToLoad(shown)),

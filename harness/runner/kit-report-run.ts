@@ -43,7 +43,11 @@ export class KitReportRun implements ReportedRun {
     private readonly run: TestRun, {running, shown}: RunSetup, {labs, examples, kit}: MochaFiles,
   ) {
     this.shown = shown;
-    this.turns = new Turns(running, {run: this.findResult.bind(this), signal: shown.signal});
+    this.turns = new Turns(running, {
+      run: this.findResult.bind(this),
+      onLoopSkip: test => run.progress?.noteLoopSkip(test),
+      signal: shown.signal,
+    });
     this.kitSpecs = startKitSpecs(kit, run);
     this.files = [...labs, ...examples, ...this.kitSpecs === undefined ? kit : []];
   }

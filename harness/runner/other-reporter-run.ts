@@ -39,7 +39,9 @@ export class OtherReporterRun implements ReportedRun {
       reporter, reporterOptions: parseReporterOptions(reporterOption),
       ...plain === true && {color: false},
     };
-    this.turns = new Turns(setup.running, {signal: setup.shown.signal});
+    this.turns = new Turns(setup.running, {
+      onLoopSkip: test => run.progress?.noteLoopSkip(test), signal: setup.shown.signal,
+    });
     // The test's line may lie deep in a stack. Mocha's own command lifts this limit too.
     Error.stackTraceLimit = Infinity;
   }

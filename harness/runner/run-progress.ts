@@ -60,6 +60,7 @@ export class RunProgress {
   isUnsaved = false;
   private ranStandings: readonly Standing[] = [];
   private postponed: PostponedTests = new Map();
+  private readonly skippedAfterLoop = new Set<ScenarioDefinition>();
 
   constructor(private readonly run: AskedRun) {
     this.store = new ProgressStore(run.subject);
@@ -107,6 +108,11 @@ export class RunProgress {
     return this.postponed;
   }
 
+  /** Notes that an endless loop has kept a test from running. */
+  noteLoopSkip(test: ScenarioDefinition): void {
+    this.skippedAfterLoop.add(test);
+  }
+
   /** Runs the earlier steps whose code has changed. Returns the lines about those that fail. */
   async recheck(
     look: Look, running: Pick<Recheck, 'host' | 'signal'>,
@@ -121,15 +127,18 @@ export class RunProgress {
     if (outdated.length > 0) {
       const {recheckSteps} = require('./earlier-steps') as typeof import('./earlier-steps');
       const codeByUnit = new Map(outdated.map(({unit}) => [unit, this.digestRunCode(unit)]));
-      const resultsByUnit = await recheckSteps(outdated, {...running, subject, asked});
-      const rechecked = [...resultsByUnit].filter(([, results]) => results.length > 0);
+      const {resultsByUnit, skippedAfterLoop} =
+        await recheckSteps(outdated, {...running, subject, asked});
+      for (const test of skippedAfterLoop) this.noteLoopSkip(test);
+      const rechecked = [...resultsByUnit]
+        .filter(([unit, results]) => results.length > 0 || this.listLoopSkips(unit).length > 0);
       this.saveRun(runNumber => rechecked.map(([unit, results]) => {
         const before = store.records.get(unit)!;
-        const {order, hasTypeErrors = false} = before;
+        const {order, hasTypeErrors = false, typeErrorFiles} = before;
         const code = codeByUnit.get(unit)!;
         const record = this.withResults(before, {unit, results, runNumber, ...code});
         // The student still works on the unit that they asked for.
-        return [unit, {...record, order, hasTypeErrors}];
+        return [unit, {...record, order, hasTypeErrors, typeErrorFiles}];
       }));
       earlier = this.listEarlierSteps(asked);
     }
@@ -287,10 +296,26 @@ export class RunProgress {
   }
 
   private newRecords(finished: Finished): readonly [Unit, StoredRecord][] {
-    return [...this.codeByUnit.keys()].flatMap(unit => {
+    const records = new Map<Unit, StoredRecord>();
+    for (const unit of this.codeByUnit.keys()) {
       const record = this.newRecord(unit, finished);
-      return record ? [[unit, record]] : [];
-    });
+      if (record !== undefined) records.set(unit, record);
+    }
+    return [...records, ...this.clearFixedTypeErrors(records)];
+  }
+
+  /** Units share files, so this run's type check may show that another's errors are fixed. */
+  private clearFixedTypeErrors(ran: ReadonlyMap<Unit, StoredRecord>): [Unit, StoredRecord][] {
+    const isClean = (file: string): boolean => [...ran.values()].some(record =>
+      record.lastSeen?.files[file] !== undefined && record.hasTypeErrors !== true);
+    return [...this.store.records]
+      .filter(([unit, {typeErrorFiles}]) => !ran.has(unit) && typeErrorFiles?.every(isClean))
+      .map(([unit, old]) => [unit, {...old, hasTypeErrors: false, typeErrorFiles: undefined}]);
+  }
+
+  private listLoopSkips(unit: Unit): readonly string[] {
+    const skipped = registry.homeScenariosOf(unit).filter(test => this.skippedAfterLoop.has(test));
+    return skipped.map(({name}) => name);
   }
 
   private newRecord(unit: Unit, finished: Finished): StoredRecord | undefined {
@@ -311,14 +336,15 @@ export class RunProgress {
       if (!program && counted.every(({verdict}) => verdict === 'not written')) return undefined;
       before = undefined;
     }
-    if (counted.length === 0) return undefined;
+    const mayLosePasses = before !== undefined && this.listLoopSkips(unit).length > 0;
+    if (counted.length === 0 && !mayLosePasses) return undefined;
     const code = this.digestRunCode(unit, this.codeByUnit.get(unit));
-    const hasTypeErrors = Object.keys(code.files)
-      .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
+    const typeErrorFiles = Object.keys(code.files)
+      .filter(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
     const record = this.withResults(before, {unit, results: counted, runNumber, ...code});
     const isClean = program === undefined && results.every(({verdict}) => verdict !== 'failed');
     const noted = isClean ? this.store.withPassedFunctions(unit, record, code.files) : record;
-    return {...noted, hasTypeErrors};
+    return typeErrorFiles.length === 0 ? noted : {...noted, hasTypeErrors: true, typeErrorFiles};
   }
 
   private notePostponement(test: ScenarioDefinition): Pick<TestRecord, 'postponedForLab'> {
@@ -340,7 +366,7 @@ export class RunProgress {
       return {...result, code, canLoseData: canLoseData(result)};
     });
     const record = withRun(before, {
-      tests, files, results: judged, order: runNumber,
+      tests, files, results: judged, order: runNumber, skippedAfterLoop: this.listLoopSkips(unit),
       lastSeen: {files, codes: [...codesByStep.values()].flat()},
       passedSteps: standingOf(unit, before, files).passedSteps,
       ...this.isOnShortWay &&

@@ -62,7 +62,7 @@ export interface TestRun {
   /** This is told of each failure outside the scenarios. */
   readonly onUnitTestFailure?: (failed: FailedUnitTest) => void;
   /** A run without it records nothing, and leaves no note for `replay last`. */
-  readonly progress?: Pick<RunProgress, 'store' | 'isUnsaved' |
+  readonly progress?: Pick<RunProgress, 'store' | 'isUnsaved' | 'noteLoopSkip' |
     'select' | 'isOnShortWay' | 'postpone' | 'recheck' | 'finish' | 'brokenLines' | 'historyFor'>;
 }
 

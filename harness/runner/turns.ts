@@ -29,6 +29,8 @@ export interface TurnOptions {
   readonly run?: typeof resultOf;
   /** Gets each result as soon as it is known, which may be before its turn. */
   readonly onVerdict?: (definition: ScenarioDefinition, result: ScenarioResult) => void;
+  /** Gets each test that is left out because the code loops. */
+  readonly onLoopSkip?: (definition: ScenarioDefinition) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -84,7 +86,10 @@ export class Turns {
       await this.slowFailures?.leavesOut(definition, this.running);
     if (isLeftOut === true) return describeScenario(definition);
     const result = await this.runOnce(definition);
-    if (result === undefined) return this.describeLeftOut(definition);
+    if (result === undefined) {
+      this.options.onLoopSkip?.(definition);
+      return this.describeLeftOut(definition);
+    }
     await this.running.onResult?.(definition, result);
     if (result.verdict === 'failed') this.noteFailure(definition, result);
     return result;

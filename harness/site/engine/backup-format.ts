@@ -14,6 +14,8 @@ export const WAY_FILE = 'way.txt';
 export const PREDICTIONS_FILE = 'predictions.json';
 export const PROGRESS_FILE = 'progress.json';
 export const UNTOUCHED_FILE = 'untouched.txt';
+/** It has the time of the download in UTC. A zip's own times may lack their zone. */
+export const TIME_FILE = 'time.txt';
 export const CHECKSUM_FILE = 'flotilla-backup-1.sha256';
 /** A browser stores far less, and a tab may not survive more. */
 export const BYTES_MAX = 256 * 1024 * 1024;

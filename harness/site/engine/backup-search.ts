@@ -11,10 +11,10 @@ import {zipEntries} from '../../submission/intake/zip-entries';
 import type {ZipEntry} from '../../submission/intake/zip-entries';
 import {decodeSavedText, isUtf8} from '../../system/saved-text';
 import {
-  BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE, VERSIONS_FILE,
-  WAY_FILE, digestEntries, isOwnFile,
+  BYTES_MAX, CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, TIME_FILE, UNTOUCHED_FILE,
+  VERSIONS_FILE, WAY_FILE, digestEntries, isOwnFile,
 } from './backup-format';
-import type {BackupTexts} from './messages';
+import type {BackupTexts, ZipDate} from './messages';
 
 const NESTING_MAX = 3;
 const MINUTE_MS = 60_000;
@@ -22,7 +22,8 @@ const MINUTE_MS = 60_000;
 const EARLIEST_DATE_MS = Date.UTC(2000, 0);
 const SOURCE_FILE = /(^|\/)[^./][^/]*\.ts$/;
 const INNER_ZIP = /\.zip$/i;
-const BESIDE_FOLDER = [VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE];
+const BESIDE_FOLDER =
+  [VERSIONS_FILE, WAY_FILE, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE, TIME_FILE];
 
 type Entries = ReadonlyMap<string, Buffer>;
 
@@ -36,20 +37,31 @@ interface FoundBackup {
 export async function findBackup(zip: Uint8Array): Promise<BackupTexts | undefined> {
   const [first, ...others] = await findBackups(zip, [], {bytes: BYTES_MAX});
   if (first === undefined) return undefined;
-  const rival = others.find(({texts}) => JSON.stringify(texts) !== JSON.stringify(first.texts));
+  const withoutTime = ({texts}: FoundBackup): string => JSON.stringify({...texts, time: ''});
+  const rival = others.find(other => withoutTime(other) !== withoutTime(first));
   if (rival === undefined) return first.texts;
   throw new Refused(`it has different backups in "${first.place}" and "${rival.place}". ` +
     'Open one of them');
 }
 
-/** Returns the time of a zip's newest file. A time without a zone is taken as local time. */
-export async function findZipDateMs(zip: Uint8Array): Promise<number | undefined> {
-  let newestMs = 0;
+/**
+ * Returns the time that an unchanged backup states, or else that of the zip's newest file. A time
+ * without a zone is read as local time, so that the page shows it as it was written.
+ */
+export async function findZipDate(
+  zip: Uint8Array, backup: BackupTexts | undefined,
+): Promise<ZipDate | undefined> {
+  const statedMs = backup?.isUnchanged ? Date.parse(backup.time) : NaN;
+  if (!Number.isNaN(statedMs)) return {atMs: statedMs, isExact: true};
+  let atMs = 0;
+  // A backup's files have no zone, so a tool that has zipped them again has guessed one.
+  let isExact = backup === undefined;
   for (const {modifiedAt, isWallTime} of (await listOwnFiles(zip)).values()) {
     const offsetMs = isWallTime ? modifiedAt.getTimezoneOffset() * MINUTE_MS : 0;
-    newestMs = Math.max(newestMs, modifiedAt.getTime() + offsetMs || 0);
+    atMs = Math.max(atMs, modifiedAt.getTime() + offsetMs || 0);
+    isExact &&= !isWallTime;
   }
-  return newestMs < EARLIEST_DATE_MS ? undefined : newestMs;
+  return atMs < EARLIEST_DATE_MS ? undefined : {atMs, isExact};
 }
 
 /** @param outerNames lead to this zip. @param allowance is shared by all inner zips. */
@@ -140,5 +152,6 @@ function readTexts(entries: Entries): BackupTexts {
     predictions: readText(PREDICTIONS_FILE),
     progress: readText(PROGRESS_FILE),
     untouched: readText(UNTOUCHED_FILE),
+    time: readText(TIME_FILE),
   };
 }

@@ -97,15 +97,22 @@ export interface BackupTexts {
   readonly predictions: string;
   readonly progress: string;
   readonly untouched: string;
+  readonly time: string;
   /** These files are no work, or no text. */
   readonly skipped: readonly string[];
   /** True if the files match the backup's checksum. */
   readonly isUnchanged: boolean;
 }
 
+export interface ZipDate {
+  /** The time of a backup's download, or else of the zip's newest file. */
+  readonly atMs: number;
+  /** False if it may be the time on a clock in another zone. */
+  readonly isExact: boolean;
+}
+
 interface Dated {
-  /** The time of the zip's newest file, if its files have dates. */
-  readonly datedMs?: number | undefined;
+  readonly date?: ZipDate | undefined;
 }
 
 export interface Done {

@@ -122,7 +122,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const shown = {...setup.shown, explain, explainEarly, postponed, otherPrintsHint};
   // The page tests each outdated lab in the background, so such a run has no others to repeat.
   if (task.isUnreported) delete shown.openingLines;
-  const turns = new Turns(setup.running, {run: runTest, onVerdict, signal});
+  const onLoopSkip = progress.noteLoopSkip.bind(progress);
+  const turns = new Turns(setup.running, {run: runTest, onVerdict, onLoopSkip, signal});
   const hasFailed = await reportTests(tests, turns, shown);
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
@@ -338,15 +339,15 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
 async function unpack(zip: Uint8Array): Promise<Done> {
   const search = kitModules.load('backup-search') as typeof import('./backup-search');
   const backup = await search.findBackup(zip);
-  const datedMs = await search.findZipDateMs(zip);
+  const date = await search.findZipDate(zip, backup);
   if (backup !== undefined) {
-    output.send({kind: 'backup', texts: backup, datedMs});
+    output.send({kind: 'backup', texts: backup, date});
     return {kind: 'done', hasPassed: true};
   }
   const {takeZip} = kitModules.load(`${ROOT}/harness/submission/take-zip.ts`) as
     typeof import('../../submission/take-zip');
   const {texts, remarks} = await takeZip(zip);
   const files = Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
-  output.send({kind: 'unpacked', files, remarks, datedMs});
+  output.send({kind: 'unpacked', files, remarks, date});
   return {kind: 'done', hasPassed: true};
 }

@@ -80,7 +80,8 @@ function readTest(command: TestCommand, actions: Actions): SiteCommand | undefin
   if (word === 'mine') {
     return {label: 'Run my tests', run: () => actions.console.runScenarios(scope)};
   }
-  const label = scope.seeds === undefined ? 'Run the tests' : `${scope.seeds.length} seeds`;
+  let label = scope.testId === undefined ? 'Run the tests' : 'Run that test';
+  if (scope.seeds !== undefined) label = `${scope.seeds.length} seeds`;
   return {label, run: () => actions.test(word, scope)};
 }
 

@@ -93,8 +93,10 @@ export class Editor {
     for (const position of [...alsoInSight, anchor]) this.scrollTo(position, 'nearest');
   }
 
+  /** The tabs of the student's added files stay. */
   showFiles(names: readonly string[]): void {
-    this.tabs = names.map(name => SKELETON + name);
+    const added = this.tabs.filter(path => this.isAdded(path));
+    this.tabs = [...new Set([...names.map(name => SKELETON + name), ...added])];
     void this.open(this.tabs[0]!);
   }
 
@@ -121,11 +123,11 @@ export class Editor {
    * the old text.
    */
   refresh(): void {
+    this.refreshTabs();
     this.refreshClosedFiles();
     if (this.name === undefined) return;
     const text = this.work.texts[this.name];
     if (text === undefined) {
-      this.tabs = this.tabs.filter(path => path !== this.path);
       void this.open(this.tabs[0]!);
       return;
     }
@@ -145,6 +147,26 @@ export class Editor {
     this.view.scrollDOM.scrollTop = 0;
     if (this.view.state.selection.main.head > 0) this.scrollToCursor();
     if (!this.tabs.includes(path)) this.tabs = [...this.tabs, path];
+    this.drawTabs();
+  }
+
+  private isAdded(path: string): boolean {
+    const name = nameInSkeleton(path);
+    return name !== undefined && name in this.work.texts && !(name in this.work.given);
+  }
+
+  /** A file that arrives, as from a zip, gets a tab. A file that is removed loses it. */
+  private refreshTabs(): void {
+    const [known, present] = [this.knownTexts, this.work.texts]
+      .map(texts => Object.keys(texts).map(name => SKELETON + name)) as [string[], string[]];
+    const arrived = present.filter(path => !known.includes(path));
+    const removed = known.filter(path => !present.includes(path));
+    if (arrived.length + removed.length === 0) return;
+    this.tabs = [...new Set([...this.tabs, ...arrived])].filter(path => !removed.includes(path));
+    this.drawTabs();
+  }
+
+  private drawTabs(): void {
     byId('tabs').replaceChildren(...this.tabs.map(tab => this.createTab(tab)));
   }
 

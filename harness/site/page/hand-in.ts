@@ -51,7 +51,7 @@ export function downloadBackup(work: SavedWork): void {
     predictions: work.predictions.choicesById,
     progress: readProgress(work.storage),
     untouched: Object.keys(work.given).filter(name => work.isAsGiven(name)),
-  });
+  }, new Date());
   linkZip('flotilla-work.zip', zip).click();
   work.noteDownload();
 }

@@ -38,7 +38,8 @@ const PAGE = /\b(?:labs\/[\w/-]+|docs\/[\w-]+|HANDOUT)\.md/;
 const TRACE = /\btraces\/[\w.+~-]+\.html/;
 const PROGRAM = /\b(?:npm run cluster(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
 const ARGUMENTS = /(?: \w(?:[\w./+~-]*\w)?)?(?: --[a-z]+(?: "[^"\n]*"| \w[\w-]*)?)*/;
-const COMMAND = new RegExp(`${TEST_COMMAND.source}|${PROGRAM.source}${ARGUMENTS.source}`);
+/** Matches any of the terminal's commands within a sentence, and has no group. */
+export const COMMAND = new RegExp(`${TEST_COMMAND.source}|${PROGRAM.source}${ARGUMENTS.source}`);
 const LINKED = new RegExp(`(${COMMAND.source}|${PLACE.source}|${PAGE.source}|${TRACE.source})`);
 
 export function linkText(text: string, actions: Actions): readonly Child[] {

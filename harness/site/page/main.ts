@@ -4,7 +4,9 @@
  * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
 import {isForInputMethod} from '../../picture/input-method';
-import {byId, closeDialog, reportFailure, showDialog, showNotice} from '../../player/page/elements';
+import {
+  byId, closeDialog, makeTag, reportFailure, showDialog, showNotice,
+} from '../../player/page/elements';
 import {hasShortWay, isShortWayFinished} from '../../progress/way-progress';
 import type {WayName} from '../../progress/ways';
 import type {RecordsByUnit} from '../engine/messages';
@@ -20,11 +22,12 @@ import {startPanes} from './panes';
 import {loadedPiece} from './pieces';
 import {openLecture} from './problems/large-picture';
 import {RunView} from './problems/run-view';
+import {redrawPoints} from './problems/status-cards';
 import {ProgressPanel} from './progress-panel';
 import {selectResultTab, startResultTabs} from './result-tabs';
 import {SavedWork} from './saved-work';
 import {SiteStorage} from './site-storage';
-import {describePoints, drawMap, drawMapNotes} from './steps/course-map';
+import {describePoints, drawMap, drawMapNotes, hasUntestedPoints} from './steps/course-map';
 import type {CourseState} from './steps/course-map';
 import {Navigation} from './steps/navigation';
 import {findUnit} from './steps/screens';
@@ -38,6 +41,8 @@ import {TypeService} from './type-service';
 import {namePassingStep} from './versions/passing-step';
 import {keepWorkSaved} from './versions/save-status';
 import {showVersions} from './versions/versions-dialog';
+
+const UNTESTED = '\nnot all tested';
 
 const site = loadedPiece('start');
 
@@ -174,7 +179,7 @@ class LabsPage implements Actions {
     this.tests.retry();
   }
 
-  private get course(): CourseState {
+  get course(): CourseState {
     const standings = site.units.map(unit => this.progress.standing(unit));
     const outdatedUnits = site.units.filter(unit => this.progress.needsTests(unit));
     return {...this.navigation.position, choice: this.work.way, standings, outdatedUnits};
@@ -185,7 +190,9 @@ class LabsPage implements Actions {
     const isOnWay = course.way === 'short' && !isShortWayFinished(course.standings);
     byId('progress').textContent =
       isOnWay ? describeStepsLeft(course) : describePoints(course.standings);
-    this.tests.drawPoints(course.standings);
+    if (hasUntestedPoints(course)) byId('progress').append(makeTag('small', {}, UNTESTED));
+    // The tests in the background may add points while a passing card is in sight.
+    redrawPoints(course);
     drawWaySwitch(course.choice);
     drawWayNote(course);
     drawStepBar(course, this.progress.standing(this.unit));

@@ -8,10 +8,11 @@
  */
 import {button, makeTag, paragraph, reportFailure, showDialog} from '../../player/page/elements';
 import type {Child} from '../../player/page/elements';
+import type {WayName} from '../../progress/ways';
 import {counted} from '../../world/text-layout';
 import {BYTES_MAX} from '../engine/backup-format';
 import {describeMissingModule} from '../engine/messages';
-import type {Additions, Answer, WorkerRequest} from '../engine/messages';
+import type {Additions, Answer, WorkerRequest, ZipDate} from '../engine/messages';
 import {loadEngine} from './engine-pieces';
 import {loadedPiece} from './pieces';
 import type {SavedWork} from './saved-work';
@@ -38,8 +39,7 @@ interface Source {
 interface Opened {
   readonly kind: Source['kind'];
   readonly contents: Backup | Extract<Unpacked, {kind: 'unpacked'}>;
-  /** The time of its newest file. */
-  readonly datedMs: number | undefined;
+  readonly date: ZipDate | undefined;
   readonly work: SavedWork;
 }
 
@@ -52,6 +52,8 @@ interface Choice {
 }
 
 const KEEP_ALL: Choice = {keepsFiles: true, keepsWay: true};
+/** The clocks of two time zones differ by at most 26 hours. */
+const ZONE_GAP_MS_MAX = 26 * 3_600_000;
 
 export function drawOpenButtons(work: SavedWork): HTMLElement {
   const zipInput = makeTag('input', {type: 'file', accept: '.zip', hidden: true});
@@ -77,11 +79,13 @@ async function readFile(zip: File): Promise<Uint8Array> {
 }
 
 async function openWork(source: Source, work: SavedWork): Promise<void> {
+  showDialog('Opening…', paragraph(`Reading ${source.name}. This may take a while.`),
+    makeTag('progress', {ariaLabel: 'Opening'}));
   let opened: Opened;
   try {
     const answer = await unpackZip(await source.readZip());
     const contents = answer.kind === 'backup' ? parseBackup(answer.texts) : answer;
-    opened = {kind: source.kind, contents, datedMs: answer.datedMs, work};
+    opened = {kind: source.kind, contents, date: answer.date, work};
   } catch (error) {
     showDialog('Nothing was changed', paragraph(`${source.name}: ${(error as Error).message}.`));
     return;
@@ -104,7 +108,7 @@ function askWhichWork(opened: Opened, {conflicting, arriving}: ZipPlan): void {
       '. Nothing has changed yet. The text that you do not choose is kept under Saved.'),
     ...arriving.length === 0 ? []
       : [paragraph(`Only the ${kind} has work in `, listNames(arriving), '.')],
-    ...compareDates(opened, conflicting),
+    ...compareDates(opened, conflicting), ...warnOfNewWay(opened),
     makeTag('div', {className: 'row'},
       button('Keep this browser\'s', () => takeWork(opened, KEEP_ALL), 'primary'),
       button(`Take the ${kind}'s`, () => takeWork(opened, {agreed: conflicting})),
@@ -115,12 +119,20 @@ function askWhichWork(opened: Opened, {conflicting, arriving}: ZipPlan): void {
 }
 
 /** A later zip may still have older work, so it is never called the newer one. */
-function compareDates({kind, datedMs, work}: Opened, names: readonly string[]): readonly Child[] {
+function compareDates({kind, date, work}: Opened, names: readonly string[]): readonly Child[] {
   const editedMs = Math.max(...names.map(name => work.modifiedMs(name)));
   const edited = `This browser's work there was last changed on ${formatTime(editedMs)}.`;
-  if (datedMs === undefined) return [paragraph(edited)];
-  const older = datedMs < editedMs ? ', so it is the older one' : '';
-  return [paragraph(`${edited} The ${kind} is from ${formatTime(datedMs)}${older}.`)];
+  if (date === undefined) return [paragraph(edited)];
+  const zone = date.isExact ? '' : ' in an unknown time zone';
+  const latestMs = date.atMs + (date.isExact ? 0 : ZONE_GAP_MS_MAX);
+  const older = latestMs < editedMs ? ', so it is the older one' : '';
+  return [paragraph(`${edited} The ${kind} is from ${formatTime(date.atMs)}${zone}${older}.`)];
+}
+
+function warnOfNewWay({kind, contents, work}: Opened): readonly Child[] {
+  const way = 'versions' in contents ? findNewWay(contents, work) : undefined;
+  if (way === undefined) return [];
+  return [paragraph(`If you take the ${kind}'s work, the site changes to ${NAMES_BY_WAY[way]}.`)];
 }
 
 async function takeWork(opened: Opened, choice: Choice): Promise<void> {
@@ -177,10 +189,16 @@ async function takeProgress(
 }
 
 /** A backup without a way was made in the full order. It decides only in a browser without work. */
-function takeWay(backup: Backup, {way: choice}: SavedWork): readonly string[] {
+function findNewWay(backup: Backup, {way: choice}: SavedWork): WayName | undefined {
   const way = backup.way ?? (choice.hasSavedWork ? choice.current : 'full');
-  const hasChanged = choice.choose(way);
-  return hasChanged ? [`The site now follows ${NAMES_BY_WAY[way]}, as in this backup.`] : [];
+  return choice.isOffered && way !== choice.current ? way : undefined;
+}
+
+function takeWay(backup: Backup, work: SavedWork): readonly string[] {
+  const way = findNewWay(backup, work);
+  if (way === undefined) return [];
+  work.way.choose(way);
+  return [`The site now follows ${NAMES_BY_WAY[way]}, as in this backup.`];
 }
 
 /** A backup or an unchanged hand-in needs no transpiler. In other zips, imports are parsed. */

@@ -12,16 +12,16 @@ import {counted} from '../../world/text-layout';
 import type {Answer, Done, Picture, PlannedTest, TestVerdict} from '../engine/messages';
 import type {ProblemCard} from '../engine/problem-cards';
 import {linkText} from './linked-text';
-import type {Actions, TestScope} from './linked-text';
+import type {TestScope} from './linked-text';
 import type {Card, CardActions} from './problems/card';
 import {ResultCards} from './problems/result-cards';
 import type {RunView} from './problems/run-view';
 import {
-  describePostponed, noteCard, passedCard, redrawPoints, typeErrorCard, unwrittenCard,
+  describePostponed, noteCard, passedCard, typeErrorCard, unwrittenCard,
 } from './problems/status-cards';
-import type {Earned} from './problems/status-cards';
 import type {ProgressPanel} from './progress-panel';
 import {showVerdict, sumUpVerdicts, TerminalView} from './report-view';
+import type {CourseState} from './steps/course-map';
 import {RUN_MY_CODE, isBeforeLaterLabs, isLastStepOfShortWay, linkOn} from './steps/route';
 import type {Position} from './steps/route';
 import type {StepTests} from './steps/step-tests';
@@ -35,7 +35,8 @@ const STOPPED = 'You have stopped the tests.';
 const CRASHED = 'This tab ended during the last tests. Your code may have used up the memory. ' +
   'Change it, or run it again.';
 
-interface Page extends Actions, CardActions {
+interface Page extends CardActions {
+  readonly course: CourseState;
   readonly runner: TestRunner;
   readonly types: TypeService;
   readonly runView: RunView;
@@ -92,11 +93,6 @@ export class TestsPanel {
   /** Repeats a run that has ended without a result, as one does if its scripts cannot load. */
   retry(): void {
     if (this.isRefused) this.runSoon(0);
-  }
-
-  /** The tests in the background may add points while a passing card is in sight. */
-  drawPoints(all: Earned['all']): void {
-    redrawPoints({standing: this.page.progress.standing(this.page.unit), all});
   }
 
   private async run(): Promise<void> {
@@ -225,10 +221,7 @@ export class TestsPanel {
     else showVerdict(sum, hasFailed ? 'failed' : 'open');
     if (run.problems.length > 0) return this.cards.showProblems(run);
     if (!hasPassed) return this.cards.show(this.unfinishedCard(run));
-    const {progress, unit} = this.page;
-    const all = progress.units.map(one => progress.standing(one));
-    const earned = {standing: progress.standing(unit), all};
-    this.cards.show(passedCard(verdicts, earned, this.drawWaysOn()), run.picture);
+    this.cards.show(passedCard(verdicts, this.page.course, this.drawWaysOn()), run.picture);
   }
 
   private unfinishedCard({verdicts, typeErrors}: Run): Card {

@@ -24,8 +24,11 @@ import type {TypeAnswers, TypeQuestion} from './type-worker';
 
 export type CodeError = TypeErrorLine & {readonly isSyntax: boolean};
 
-/** TypeScript refuses `await` outside a function, which the Console allows in a scratch file. */
-const TOP_LEVEL_AWAIT = 1309;
+/**
+ * TypeScript refuses `await` outside a function, and `import()` of a file without its extension.
+ * The Console allows both in a scratch file.
+ */
+const ALLOWED_IN_SCRATCH = [1309, 2835];
 
 export class TypeService {
   private worker: SealedWorker<Texts | TypeQuestion, {id: number; answer: never}> | undefined;
@@ -80,7 +83,7 @@ export class TypeService {
       linter(async () => {
         const problems = await this.ask('problems', [name]) ?? [];
         const mayBeScratch = !Object.hasOwn(this.work.given, name) && !isTestSource(name);
-        return problems.filter(({code}) => !mayBeScratch || code !== TOP_LEVEL_AWAIT)
+        return problems.filter(({code}) => !mayBeScratch || !ALLOWED_IN_SCRATCH.includes(code))
           .map(problem => ({...problem, severity: 'error'}));
       }),
       autocompletion({override: [context => this.complete(name, context)]}),

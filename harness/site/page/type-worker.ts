@@ -43,6 +43,8 @@ interface ProjectFile {
 }
 
 const SKELETON = '/skeleton/';
+/** A browser cannot install the package that TypeScript suggests for a name such as `$`. */
+const INSTALL_ADVICE = / Do you need to install type definitions.*/;
 
 class Project {
   private readonly service: TypeScript.LanguageService;
@@ -135,7 +137,7 @@ function findProblems(
     ...source!.getLineAndCharacterOfPosition(start),
     code,
     isSyntax,
-    message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+    message: ts.flattenDiagnosticMessageText(messageText, '\n').replace(INSTALL_ADVICE, ''),
   }));
 }
 

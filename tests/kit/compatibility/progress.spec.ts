@@ -39,6 +39,15 @@ describe('a record of progress of version 1', () => {
   });
 });
 
+describe('a record of a run with an endless loop and a type error', () => {
+  it('counts no pass of a test that the run has skipped', () => {
+    const standing = openRecord('progress-6');
+
+    expect(standing).to.include({points: 5.1, hasTypeErrors: true});
+    expect(standing.untested.skippedAfterLoop).to.equal(36);
+  });
+});
+
 describe('a record with the digests of passed functions', () => {
   it('keeps its step, and knows which functions have changed since', () => {
     const copy = copyOf('reference');

@@ -3,15 +3,20 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import type {Standing} from '../../../harness/progress/standing';
 import {testsOfStep} from '../../../harness/progress/units';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {COPYING_LOG} from '../cli/copying-loop';
+import {COPYING_LOG, GROWING_LOG} from '../cli/copying-loop';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 
 const STEPPING_DOWN = 'if (state.role !== \'follower\') becomeFollower(server, term);';
 const STEP_3_IS_BROKEN = /^(Subject.*\n\n)?Lab 3 · replication, step 3 passed before, but fails/;
+
+function findLog(store: ProgressStore): Standing {
+  return store.standings().find(({unit}) => unit.id === '1')!;
+}
 
 describe('a step that has passed', () => {
   let mine: ReturnType<typeof copyOf>;
@@ -154,5 +159,43 @@ describe('a log that gets an endless loop after it has passed', () => {
     writeLog(readKitFile('reference/log.ts').replace('length = position;', 'splice(position);'));
     expect(run('test', 'replication', '--step', '2')).to.not.include('fails now');
     expect(listLongRuns()).to.have.length(2).and.not.include(runs[0]);
+  });
+
+  for (const words of [['test', 'log'], ['test', 'replication', '--step', '2']]) {
+    it(`earns nothing for the tests that "${words.join(' ')}" skips, until they have run`, () => {
+      const readPoints = (): number => findLog(openStore()).points;
+      const reference = readKitFile('reference/log.ts');
+      writeLog(reference);
+      run('test', 'log');
+      writeLog(GROWING_LOG.text);
+      expect(run('status')).to.match(/ 8 of 8 points.*This counts \d+ verdicts on earlier code/s);
+      run(...words);
+      expect(readPoints()).to.be.below(6);
+      expect(run('status')).to.match(/\d+ tests were skipped after an endless loop/);
+      writeLog(reference.replace('length = position;', 'splice(position);'));
+      expect(readPoints()).to.be.below(6);
+      run(...words);
+      expect(readPoints()).to.equal(8);
+    });
+  }
+});
+
+describe('a type error that has been fixed', () => {
+  it('is asked for only until its file changes, and any lab\'s type check clears it', () => {
+    const mine = copyOf('reference');
+    const run = (...words: string[]): string => flotilla([...words, '--subject', mine.path]).out;
+    const openStore = (): ProgressStore => new ProgressStore(findSubject(mine.path)).load();
+    try {
+      fs.appendFileSync(path.join(mine.path, 'log.ts'), 'export const one: 2 = 1;');
+      run('test', 'log');
+      expect(run('status')).to.include('Fix the type errors');
+      edit(mine.path, 'log.ts', 'one: 2', 'one: 1');
+      expect(run('status')).to.include('changed since its type check').and.not.include('Fix the');
+      run('test', 'replication', '--step', '2');
+      expect(findLog(openStore())).to.include({state: 'done', hasTypeErrors: false});
+    } finally {
+      removeFolder(openStore().folder);
+      mine.clean();
+    }
   });
 });

@@ -107,6 +107,34 @@ describe('a step that has never run', () => {
   });
 });
 
+describe('a test that is skipped after an endless loop', () => {
+  const {unit} = standingsAfter('').find(standing => standing.unit.id === '1')!;
+  const [good, looping, fixed] = ['good', 'looping', 'fixed'].map(text => ({'log.ts': text}));
+  const results = TESTS.map(({name}) => passed({name}));
+  const onlyA = {tests: TESTS, results: results.slice(0, 1)};
+  const before = withRun(undefined, {tests: TESTS, results, files: good!, order: 1});
+  const skipped = withRun(before, {...onlyA, files: looping!, order: 2, skippedAfterLoop: ['b']});
+
+  it('loses its pass on other code, which a mere edit does not take', () => {
+    expect(standingOf(unit, before, looping!).points).to.equal(2);
+    expect(standingOf(unit, skipped, looping!).points).to.equal(1);
+    expect(standingOf(unit, skipped, fixed!).points).to.equal(1);
+  });
+
+  it('counts again once the code that passed is back, also after the next edit', () => {
+    expect(standingOf(unit, skipped, good!).points).to.equal(2);
+    const undone = withRun(skipped, {...onlyA, files: good!, order: 3});
+    expect(standingOf(unit, undone, fixed!).points).to.equal(2);
+  });
+
+  it('is named below the score, as outdated and unrun tests are', () => {
+    expect(overviewLines([standingOf(unit, skipped, fixed!)], PLAIN).at(-1)).to.equal(
+      '1 test was skipped after an endless loop, and earns nothing. ' +
+      'This counts 1 verdict on earlier code.');
+    expect(overviewLines(standingsAfter('1:+.'), PLAIN)).to.include('1 test has not run yet.');
+  });
+});
+
 describe('the ending of a step\'s run', () => {
   it('speaks of that step', () => {
     const log = standingsAfter('1:+?').find(({unit}) => unit.id === '1')!;

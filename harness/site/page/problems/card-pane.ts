@@ -2,12 +2,15 @@
  * Shows one card in the result's first tab.
  *
  * Promises: a long card gets smaller type, so that its hint and buttons need no scrolling. Its
- * quoted line is in sight too, if smaller type is enough for that.
+ * quoted line is in sight too, if smaller type is enough for that. No card gives a terminal's
+ * command, although its sentences are those of the terminal's report.
  * Read next: card.ts; problems.css.
  */
 import {byId, makeTag} from '../../../player/page/elements';
+import type {Actions} from '../linked-text';
 import {labelResultTab} from '../result-tabs';
 import type {Card} from './card';
+import {replaceCommands} from './prose';
 
 const MARKS_BY_TONE = {failed: '✕ ', passed: '✓ ', open: ''};
 /** problems.css has a rule for each. The last one moves the reason below the buttons. */
@@ -17,7 +20,7 @@ export class CardPane {
   private readonly element = byId('card');
   private readonly buttons = makeTag('div', {className: 'row'});
 
-  constructor() {
+  constructor(private readonly actions: Actions) {
     new ResizeObserver(() => this.fit()).observe(byId('problem'));
   }
 
@@ -31,6 +34,8 @@ export class CardPane {
     this.buttons.replaceChildren(...buttons);
     element.replaceChildren(makeTag('h2', {}, mark, ...heading), ...body, this.buttons,
       makeTag('div', {className: 'details'}, ...details, below));
+    replaceCommands(element, this.actions);
+    replaceCommands(beside, this.actions);
     element.classList.remove('outdated');
     element.scrollTop = 0;
     if (hadFocus) element.focus({preventScroll: true});

@@ -28,12 +28,10 @@ export interface Card {
   readonly evidence?: readonly Child[];
 }
 
-export interface CardActions {
+export interface CardActions extends Actions {
   readonly unit: SiteUnit;
   readonly progress: {readonly units: readonly SiteUnit[]};
   readonly work: {isAsGiven(name: string): boolean};
-  readonly console: Actions['console'];
-  goTo(path: string, line?: number): void;
 }
 
 export function placeButton(

@@ -25,7 +25,7 @@ export class LineMarks {
     return [watcher, EditorView.decorations.of(view => this.decorate(path, view.state.doc))];
   }
 
-  /** @param label names the server and the step: 'S2 in step 4'. */
+  /** @param label names the server and the step: 'S2 in step 4 of the run'. */
   show(label: string, lines: readonly RanLine[]): void {
     this.label = label;
     this.lines = lines;

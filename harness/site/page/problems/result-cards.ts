@@ -31,12 +31,14 @@ const PAGE_TURNS = [
 ];
 
 export class ResultCards {
-  private readonly pane = new CardPane();
+  private readonly pane: CardPane;
   private isOutdated = false;
   private earlyPicture: Picture | undefined;
   private lastProblem: ProblemCard | undefined;
 
-  constructor(private readonly actions: CardActions, private readonly runView: RunView) {}
+  constructor(private readonly actions: CardActions, private readonly runView: RunView) {
+    this.pane = new CardPane(actions);
+  }
 
   show(card: Card, picture?: Picture): void {
     this.lastProblem = undefined;

@@ -199,7 +199,7 @@ export class RunView {
     this.list.select(step, lines);
     // A step of a single object has many calls, and a line shows the last of them.
     const subject = isDrawable(run) ? address.box : 'last time';
-    this.page.editor.marks.show(`${subject} in step ${step + 1}`, lines);
+    this.page.editor.marks.show(`${subject} in step ${step + 1} of the run`, lines);
   }
 
   private showText(): void {

@@ -5,23 +5,19 @@
  */
 import {makeTag, paragraph} from '../../../player/page/elements';
 import {sumPoints} from '../../../progress/standing';
-import type {Standing} from '../../../progress/standing';
+import {describeLoopSkips} from '../../../progress/untested-words';
 import type {TypeErrorLine} from '../../../report/report-ending';
 import type {NotWrittenYet} from '../../../scenario/outcome';
 import {counted} from '../../../world/text-layout';
 import type {TestVerdict} from '../../engine/messages';
-import {describePoints} from '../steps/course-map';
+import {describePoints, hasUntestedPoints} from '../steps/course-map';
+import type {CourseState} from '../steps/course-map';
 import {labelledText, labLink, placeButton, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
 const POINTS_ID = 'card-points';
-
-export interface Earned {
-  readonly standing: Standing;
-  /** The header shows the sum of these. */
-  readonly all: readonly Standing[];
-}
+const UNTESTED = 'Some tests have not run on this code yet, so that may change.';
 
 export function noteCard(heading: string, text: string, ...buttons: readonly HTMLElement[]): Card {
   const body = [paragraph(...prose(text))];
@@ -29,13 +25,14 @@ export function noteCard(heading: string, text: string, ...buttons: readonly HTM
 }
 
 export function passedCard(
-  tests: readonly TestVerdict[], earned: Earned, buttons: readonly HTMLElement[],
+  tests: readonly TestVerdict[], course: CourseState, buttons: readonly HTMLElement[],
 ): Card {
   const passed = tests.filter(test => test.verdict === 'passed').length;
   const postponed = tests.filter(test => test.isPostponed);
   const body: HTMLElement[] = [];
-  if (earned.standing.pointsMax > 0) {
-    const points = makeTag('span', {id: POINTS_ID}, describeEarned(earned));
+  const earned = describeEarned(course);
+  if (earned !== '') {
+    const points = makeTag('span', {id: POINTS_ID}, earned);
     const isUngraded = tests.every(test => test.points === 0);
     body.push(paragraph(isUngraded ? 'Tests of this kind earn no points. ' : '', points));
   }
@@ -53,16 +50,23 @@ export function passedCard(
   };
 }
 
-export function redrawPoints(earned: Earned): void {
+export function redrawPoints(course: CourseState): void {
   const points = document.getElementById(POINTS_ID);
-  const text = describeEarned(earned);
+  const text = describeEarned(course);
   if (points !== null && points.textContent !== text) points.textContent = text;
 }
 
-function describeEarned({standing, all}: Earned): string {
-  const total = sumPoints(all);
-  const inLab = `You have ${describePoints([standing])} in lab ${standing.unit.id}.`;
-  return total === standing.points ? inLab : `${inLab} In all labs, you have ${total}.`;
+/** The text is empty if the open lab has no points. */
+function describeEarned(course: CourseState): string {
+  const {standings, current} = course;
+  const standing = standings.find(({unit}) => unit.id === current.unit.id)!;
+  if (standing.pointsMax === 0) return '';
+  const total = sumPoints(standings);
+  const sentences = [`You have ${describePoints([standing])} in lab ${standing.unit.id}.`];
+  if (total !== standing.points) sentences.push(`In all labs, you have ${total}.`);
+  const loopNotes = describeLoopSkips(standings);
+  if (loopNotes.length === 0 && hasUntestedPoints(course)) sentences.push(UNTESTED);
+  return [...sentences, ...loopNotes].join(' ');
 }
 
 export function describePostponed(tests: readonly TestVerdict[]): string {

@@ -6,6 +6,7 @@
 import {closeDialog, makeTag, paragraph} from '../../../player/page/elements';
 import {sumPoints} from '../../../progress/standing';
 import type {Standing} from '../../../progress/standing';
+import {describeLoopSkips} from '../../../progress/untested-words';
 import {stepGainInWords} from '../../../scenario/step-point-words';
 import {counted} from '../../../world/text-layout';
 import type {SiteUnit, StartData} from '../../site-data';
@@ -30,6 +31,12 @@ export interface CourseState extends Position {
 export function describePoints(standings: readonly Standing[]): string {
   const maximums = standings.map(standing => ({points: standing.pointsMax}));
   return `${sumPoints(standings)} of ${sumPoints(maximums)} points`;
+}
+
+/** True if tests that are outdated or have not run may still change the sum of points. */
+export function hasUntestedPoints({standings, outdatedUnits}: CourseState): boolean {
+  return standings.some(({unit, pointsMax}) =>
+    pointsMax > 0 && outdatedUnits.some(({id}) => id === unit.id));
 }
 
 /** The labs that the way skips come last. */
@@ -68,7 +75,8 @@ function drawLab(
   const facts = [standing.pointsMax > 0 ? describePoints([standing]) : 'no points'];
   if (standing.isCapped) facts.push('capped, because data can be lost');
   facts.push(...describePostponed(standing));
-  if (outdatedUnits.includes(unit)) facts.push('waiting to be tested');
+  const loopNotes = describeLoopSkips([standing]);
+  if (outdatedUnits.includes(unit) && loopNotes.length === 0) facts.push('waiting to be tested');
   if (unit.due !== undefined) facts.push(`due ${unit.due}`);
 
   const steps = ownScreens.filter(screen => screen.step !== undefined).map(screen => makeTag('a', {
@@ -77,7 +85,7 @@ function drawLab(
     ariaCurrent: screen === current ? 'step' : 'false',
     onclick: closeDialog,
   }, drawMark(markScreen(screen, standing)), screen.title));
-  const notes = [facts.join(' · ')];
+  const notes = [facts.join(' · '), ...loopNotes];
   if (standing.stepGain) notes.push(stepGainInWords(unit.lab.number, standing.stepGain));
   return makeTag('section', {className: unit === current.unit ? 'current' : ''},
     heading, ...notes.map(note => makeTag('p', {className: 'aside'}, note)), ...steps);

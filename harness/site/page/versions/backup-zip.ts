@@ -6,8 +6,8 @@
 import {strToU8, zipSync} from 'fflate';
 import type {WayName} from '../../../progress/ways';
 import {
-  CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, UNTOUCHED_FILE, VERSIONS_FILE, WAY_FILE,
-  digestEntries,
+  CHECKSUM_FILE, FOLDER, PREDICTIONS_FILE, PROGRESS_FILE, TIME_FILE, UNTOUCHED_FILE, VERSIONS_FILE,
+  WAY_FILE, digestEntries,
 } from '../../engine/backup-format';
 import type {BackupTexts} from '../../engine/messages';
 import type {Texts} from '../../site-data';
@@ -40,7 +40,7 @@ export interface Backup {
   readonly remarks?: readonly string[];
 }
 
-export function zipBackup(backup: Backup): Uint8Array {
+export function zipBackup(backup: Backup, madeAt?: Date): Uint8Array {
   const {files, versions, way, predictions = {}, progress, untouched} = backup;
   const entries = new Map([[VERSIONS_FILE, strToU8(JSON.stringify(versions))]]);
   for (const [name, text] of Object.entries(files)) entries.set(FOLDER + name, strToU8(text));
@@ -50,6 +50,7 @@ export function zipBackup(backup: Backup): Uint8Array {
   }
   if (progress !== undefined) entries.set(PROGRESS_FILE, strToU8(JSON.stringify(progress)));
   if (untouched !== undefined) entries.set(UNTOUCHED_FILE, strToU8(untouched.join('\n')));
+  if (madeAt !== undefined) entries.set(TIME_FILE, strToU8(madeAt.toISOString()));
   entries.set(CHECKSUM_FILE, strToU8(digestEntries(entries)));
   return zipSync(Object.fromEntries(entries));
 }

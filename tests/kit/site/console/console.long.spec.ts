@@ -304,9 +304,10 @@ function testScenarios(places: BothPlaces): void {
 describe('the editor of a scratch file', () => {
   const places = new BothPlaces();
 
-  it('underlines a wrong type, but no await outside a function', async () => {
+  it('underlines a wrong type, but no await outside a function and no import()', async () => {
     const student = await places.visit('warm-up', FILES);
-    await student.write('scratch.ts', 'await 1;\nfor await (const one of [1]) one.nope;');
+    await student.write('scratch.ts',
+      'await import("./log");\nfor await (const one of [1]) one.nope;');
     await student.sees('.cm-lintRange-error', 'nope');
     expect(await student.page.locator('.cm-lintRange-error').allInnerTexts()).to.eql(['nope']);
   });

@@ -85,7 +85,7 @@ async function testPoints(places: BothPlaces): Promise<void> {
   const zip = Buffer.from(zipSync({skeleton: Object.fromEntries(entries)}));
   expect(await student.openZip(zip)).to.include('The zip is open');
   const readMap = async (): Promise<string> => {
-    await student.press(solvedPoints);
+    await student.press(new RegExp(`^${solvedPoints}`));
     const text = await student.page.innerText('#map');
     await student.press('Close');
     return text;

@@ -97,7 +97,7 @@ function testFailure(shared: Shared): void {
     const {student, student: {page}} = shared;
     await student.press('Go to onVoteForMe');
     expect(await page.getAttribute('.wrote', 'data-note'))
-      .to.match(/^S2 in step \d: votedFor S1 → S3$/);
+      .to.match(/^S2 in step \d of the run: votedFor S1 → S3$/);
     expect(await page.innerText('.wrote')).to.include('votedFor = candidate');
   });
 

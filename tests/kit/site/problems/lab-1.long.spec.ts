@@ -96,6 +96,16 @@ function testMistakes(shared: Shared): void {
     await page.click('#problem-tab');
   });
 
+  it('has a button in place of a terminal\'s command', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(withFirstLine('append',
+      'for (let i = 0; i <= this.entries.length; i++) this.entries = this.entries.concat(entry);'));
+    await student.sees('#card .doubt', 'fails too');
+    expect(await page.innerText('#card')).to.not.include('npx');
+    await student.press('Run that test', '#card');
+    await student.sees('#verdict.failed', /^(0 passed, )?1 failed$/);
+  });
+
   it('says that a new file\'s name is taken', async () => {
     const {student, student: {page}} = shared;
     await student.press('Files');
@@ -122,6 +132,28 @@ function testPoints(shared: Shared): void {
     expect(await student.page.innerText('#card')).to.include('You have 2.8 of 8 points');
     const [header, card] = await student.page.locator('#progress, #card-points').allInnerTexts();
     expect(card).to.include(`have ${/([\d.]+) points/.exec(header!)![1]}`);
+    await context.close();
+  });
+
+  it('loses the points of the tests that an endless loop keeps from running', async () => {
+    const context = await shared.browser.newContext({viewport: {width: 1366, height: 768}});
+    const address = `${shared.host.address}/untyped/labs.html#lab-1/end`;
+    const student = await Student.visit(context, address);
+    const readHeader = (): Promise<string> => student.page.innerText('#progress');
+    await student.write('log.ts', LOG);
+    await student.sees('#verdict.passed', 'passed');
+    expect(await readHeader()).to.match(/\s5 points$/);
+    await student.paste(GROWING_LOG.text);
+    await student.sees('#verdict.failed', /\d+ skipped/);
+    expect(await readHeader()).to.match(/\s2\.1 points\snot all tested$/);
+    await student.page.click('#progress');
+    await student.sees('#map .current', /\d+ tests were skipped after an endless loop/);
+    await student.press('Close');
+
+    // While the clock stands, no test can run.
+    await student.page.clock.pauseAt('2100-01-01');
+    await student.paste(`${LOG}\nconsole.log('fixed');`);
+    expect(await readHeader()).to.match(/\s2\.1 points\snot all tested$/);
     await context.close();
   });
 }

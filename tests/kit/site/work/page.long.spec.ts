@@ -12,7 +12,7 @@ import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/rep
 import {builtSite} from '../built-site';
 import {SiteHost, Student} from '../site-visit';
 
-type Visit = (address: string, initScript?: string) => Promise<Student>;
+type Visit = (address: string, initScript?: string, timezoneId?: string) => Promise<Student>;
 
 const RELEASED = readKitFile('tests/kit/compatibility/fixtures/62d3b6ca/site-storage.json');
 const FIXED_VOTE = readKitFile('skeleton/warm-up/vote.ts')
@@ -32,9 +32,9 @@ describe('work on the site', () => {
     host?.close();
   });
 
-  const visitAfresh: Visit = async (address, initScript = ';') => {
+  const visitAfresh: Visit = async (address, initScript = ';', timezoneId = 'UTC') => {
     await context?.close();
-    context = await browser.newContext({reducedMotion: 'reduce'});
+    context = await browser.newContext({reducedMotion: 'reduce', timezoneId});
     await context.addInitScript(initScript);
     return Student.visit(context, `${host.address}/${address}`);
   };
@@ -42,11 +42,12 @@ describe('work on the site', () => {
   describe('is kept', () => testKeeping(visitAfresh));
   describe('meets a zip', () => testMeeting(visitAfresh));
   describe('from an old backup', () => testOldBackup(visitAfresh));
+  describe('from another time zone', () => testTimeZones(visitAfresh));
   describe('is in a backup', () => testBackup(visitAfresh));
 
   it('opens from each backup that an earlier release has written', async () => {
     const student = await visitAfresh('untyped/labs.html#warm-up/1');
-    for (const format of [2, 3, 4, 5]) {
+    for (const format of [2, 3, 4, 5, 6]) {
       const said = await student.openZip(readFixture(`site-storage-${format}/flotilla-work.zip`));
       expect(said).to.match(/The zip is open.* has \d+ version/s).and.not.include('were changed');
     }
@@ -153,6 +154,7 @@ function testOldBackup(visit: Visit): void {
     await student.paste('// here');
     expect(await student.openZip(zip, 'Keep this browser\'s'))
       .to.match(/The zip is from Mar 3, 2020, 12:00.*the older one.*Changed: nothing\./s)
+      .and.include('If you take the zip\'s work, the site changes to the short way.')
       .and.include('Not taken: log.ts, notes.ts.');
     await student.sees('#ways [aria-pressed=true]', 'Full order');
   });
@@ -165,6 +167,55 @@ function testOldBackup(visit: Visit): void {
     await student.sees('.cm-content', '// mine');
     await student.page.press('.cm-content', 'ControlOrMeta+z');
     expect(await student.wholeCode()).to.include('becomeFollower');
+  });
+}
+
+function testTimeZones(visit: Visit): void {
+  const setClock = (time: string): string => `{
+    const Real = Date;
+    const now = () => Real.parse('${time}');
+    self.Date = class extends Real {
+      static now = now;
+      constructor(...parts) { super(...parts.length > 0 ? parts : [now()]); }
+    };
+  }`;
+  const editAt = async (time: string, zone?: string): Promise<Student> => {
+    const student = await visit('zips/labs.html#lab-1/2', setClock(time), zone);
+    await student.paste(`// ${time}`);
+    return student;
+  };
+
+  it('has its true time, and is called older only if it is', async () => {
+    const backup = await (await editAt('2027-01-08T18:00Z', 'America/Los_Angeles')).backUp();
+    expect(await (await editAt('2027-01-08T17:48Z')).openZip(backup, 'Close'))
+      .to.match(/The zip is from Jan 8, 2027, 6:00\sPM\./);
+    expect(await (await editAt('2027-01-08T18:05Z')).openZip(backup, 'Close'))
+      .to.match(/6:00\sPM, so it is the older one/);
+  });
+
+  it('is not called older on a guess if its release stored no zone', async () => {
+    const entries = unzipSync(zipBackup({files: {'log.ts': '// at home'}, versions: []}));
+    const zip = Buffer.from(zipSync(entries, {mtime: new Date(2027, 0, 8, 10)}));
+    expect(await (await editAt('2027-01-08T17:48Z')).openZip(zip, 'Close'))
+      .to.match(/10:00\sAM in an unknown time zone\./);
+  });
+
+  it('has the time that was recorded, and gives its added files their tabs', async () => {
+    const student = await editAt('2027-01-08T17:48Z');
+    expect(await student.openZip(readFixture('site-storage-6/flotilla-work.zip')))
+      .to.match(/The zip is from Jan 8, 2027, 6:00\sPM\./);
+    await student.openLab('lab-3/2');
+    expect(await student.page.locator('#tabs button').allTextContents()).to.include('scratch.ts');
+  });
+
+  it('says that it is being read', async () => {
+    const student = await visit('zips/labs.html#lab-1/2');
+    await student.page.route(/scripts\/(engine|labs)/, () => undefined);
+    await student.page.reload({waitUntil: 'commit'});
+    await student.press('Files');
+    const buffer = readFixture('site-storage-6/flotilla-work.zip');
+    await student.page.setInputFiles('[accept=".zip"]', {name: 'a.zip', mimeType: '', buffer});
+    await student.sees('dialog:has(progress)', 'Reading a.zip');
   });
 }
 
