@@ -5,6 +5,7 @@
  */
 import {zipSync} from 'fflate';
 import type {Zippable} from 'fflate';
+import {universalTimeField} from '../../../submission/zip-format';
 import {BYTES_MAX, isOwnFile} from '../../engine/backup-format';
 
 /** A zip cannot store an earlier time. */
@@ -21,12 +22,13 @@ export interface ChosenFile {
 /** @throws Error */
 export async function zipFolder(chosen: readonly ChosenFile[]): Promise<Uint8Array> {
   const files = chosen.filter(file => isOwnFile(file.webkitRelativePath));
-  const bytes = files.reduce((sum, file) => sum + file.size, 0);
-  if (bytes > BYTES_MAX) throw new Error('this folder is too large');
+  const byteCount = files.reduce((sum, file) => sum + file.size, 0);
+  if (byteCount > BYTES_MAX) throw new Error('this folder is too large');
   const entries: Zippable = {};
   for (const file of files) {
     const mtime = Math.max(file.lastModified, EARLIEST_MS);
-    entries[file.webkitRelativePath] = [new Uint8Array(await file.arrayBuffer()), {mtime}];
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    entries[file.webkitRelativePath] = [bytes, {mtime, extra: universalTimeField(mtime)}];
   }
   return zipSync(entries, {level: 0});
 }

@@ -7,6 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {unpackInto} from '../../../../harness/cli/unpack';
 import {take} from '../../../../harness/instructor/intake/submission';
+import {findZipDate} from '../../../../harness/site/engine/backup-search';
 import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import type {Backup} from '../../../../harness/site/page/versions/backup-zip';
 import {zipFolder} from '../../../../harness/site/page/versions/folder-zip';
@@ -40,9 +41,9 @@ function zipInFinder(files: Files): Uint8Array {
   return zipSync({'flotilla-work 2/': EMPTY, ...shown, ...shadows});
 }
 
-function chooseFolder(files: Files): Promise<Uint8Array> {
+function chooseFolder(files: Files, lastModified = 0): Promise<Uint8Array> {
   return zipFolder(Object.entries(within('work', files)).map(([webkitRelativePath, bytes]) => ({
-    webkitRelativePath, size: bytes.length, lastModified: 0,
+    webkitRelativePath, size: bytes.length, lastModified,
     arrayBuffer: () => Promise.resolve(bytes.slice().buffer),
   })));
 }
@@ -116,6 +117,14 @@ describe('a download that was unpacked', () => {
     const letters = Buffer.from(zipSync(files)).toString('latin1');
     const zip = Buffer.from(letters.replaceAll('e##.ts', 'e\xcc\x81.ts'), 'latin1');
     expect(await unzipBackup(zip)).to.deep.equal(backup);
+  });
+});
+
+describe('a folder of source files', () => {
+  it('has the exact time of its files', async () => {
+    const atMs = Date.UTC(2027, 0, 8, 18);
+    const zip = await chooseFolder({'log.ts': strToU8('// my log')}, atMs);
+    expect(await findZipDate(zip, undefined)).to.deep.equal({atMs, isExact: true});
   });
 });
 
