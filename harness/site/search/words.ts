@@ -7,9 +7,9 @@
  */
 import {stemmer} from 'stemmer';
 
-/** A section of the paper is one word: '§7', '§ 5.4.2', or '5.3' without the sign. */
-const SECTION = /§ ?\d+(?:\.\d+)*|\d+(?:\.\d+)+/u;
-const SECTION_START = /^§ ?|^(?=\d+\.\d)/;
+/** A section of the paper is one word: '§7', '§ 5.4.2', 'section 7', or a bare '5.3'. */
+const SECTION = /(?:§ ?|[Ss]ection )\d+(?:\.\d+)*|\d+(?:\.\d+)+/u;
+const SECTION_START = /^§ ?|^section (?=\d)|^(?=\d+\.\d)/;
 /** The forms are '2PC', 'RPCs' and 'Index'. The ending of "leader's" or "don't" is no word. */
 const PLAIN_WORD =
   /\p{L}*\p{N}[\p{L}\p{N}]*|\p{Lu}{2,}s?(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+|['’](?:s|t|ll|re|ve)\b/u;

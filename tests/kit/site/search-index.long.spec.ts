@@ -144,6 +144,7 @@ describe('the search of the whole book', () => {
 
   for (const [query, section] of [
     ['§5.3', '§5.3'], ['§ 5.3', '§5.3'], ['5.3', '§5.3'], ['§5.4.2', '§5.4.2'], ['§7', '§7'],
+    ['section 7', '§7'], ['Section 5.3', '§5.3'],
   ] as const) {
     it(`finds the passages that cite ${section} for "${query}"`, () => {
       const hits = index.search(query).hits.slice(0, 5);
