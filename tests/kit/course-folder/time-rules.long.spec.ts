@@ -104,6 +104,14 @@ describe('the rules for times:', () => {
       expect(findItem(WAITS)!.labs).to.deep.equal([1]);
     });
 
+    it('asks only for the time of the lab for which it holds', async () => {
+      setDue(dueOn(0), dueOn(1));
+      goTo(5);
+      expect(await grade(1, 'canvas', {labs: '1-2'})).to.include('(file, submitted_at_2)');
+      const roster = trial.write('times.csv', `file,submitted_at_2\nmoogben_4101,${dueOn(2)}\n`);
+      expect(await grade(1, 'canvas', {labs: '1-2', roster})).to.not.match(LATE);
+    });
+
     it('holds for an earlier lab once that is graded alone', async () => {
       setDue(dueOn(0), dueOn(1));
       goTo(5);
@@ -151,6 +159,18 @@ describe('the rules for times:', () => {
       compact();
       await report();
       expect(cellsOf('s100')).to.equal('10,,,10');
+    });
+
+    it('covers no later upload that was first graded for another lab', async () => {
+      await grade(1, 'class', {fileTimes: true});
+      goTo(7);
+      trial.handIn('again/s100', 10);
+      await grade(2, 'again', {fileTimes: true});
+      await grade(1, 'again');
+      expect(cellsOf('s100')).to.equal(',10,,');
+      compact();
+      await report({labs: '1', fileTimes: true});
+      expect(cellsOf('s100')).to.equal('10,10,,20');
     });
 
     it('is not offered for a student who had a 0, and does not cover her', async () => {
