@@ -15,6 +15,9 @@ const completed = new WeakSet<object>();
 export function completeTimers(sinon: object): object {
   if (completed.has(sinon)) return sinon;
   completed.add(sinon);
+  // `createSandbox({useFakeTimers: true})` has made a clock already.
+  const {clock} = sinon as {readonly clock?: object};
+  if (clock !== undefined) completeClock(clock);
   changeResults(sinon, 'useFakeTimers', completeClock);
   if ('createSandbox' in sinon) changeResults(sinon, 'createSandbox', completeTimers);
   return sinon;

@@ -35,6 +35,20 @@ describe('sinon', () => {
     sinon.stub(Math, 'random').returns(0.5);
     expect(Math.random()).to.equal(0.5);
   });
+  it('silences the whole console', () => {
+    const silent = sinon.stub(console);
+    console.log('a');
+    sinon.assert.calledOnce(silent.log);
+  });
+  it('has a sandbox that starts with a clock', () => {
+    const sandbox = sinon.createSandbox({useFakeTimers: true});
+    try {
+      setTimeout(() => 0, 5).close();
+      expect(sandbox.clock.countTimers()).to.equal(0);
+    } finally {
+      sandbox.restore();
+    }
+  });
   it('has a clock', async () => {
     await wait(40);
     const before = Date.now();
