@@ -4,7 +4,6 @@
  * Read next: reports/reports.ts.
  */
 import path from 'node:path';
-import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
 import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
@@ -23,7 +22,6 @@ import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {Grade} from '../model/grade';
-import {asksForOtherNode} from '../model/other-node';
 import {oneLine} from '../model/plain-text';
 import {hasOpenSeeds} from '../model/policy';
 import {waitsForSandbox} from '../model/sandbox-identity';
@@ -52,7 +50,7 @@ export interface ReportOn {
   readonly countsFiles?: boolean;
 }
 
-/** The exit code: 1 if the grader failed on somebody, 2 if somebody needs another Node.js. */
+/** The exit code: 1 if the grader failed on somebody. */
 export function report(
   classGrades: ClassGrades, reporting: Reporting,
   {only, table = gradeTable, countsFiles = true}: ReportOn = {},
@@ -85,7 +83,6 @@ export function report(
     print('\nCompared with before:');
     for (const line of compare(former, classGrades)) say(`  ${line}`);
   }
-  if (notGraded.some(({slips}) => slips.some(asksForOtherNode))) return EXIT.wrongUse;
   return notGraded.length > 0 ? 1 : 0;
 }
 

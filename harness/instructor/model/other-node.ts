@@ -1,11 +1,9 @@
 /**
- * Describes a submission that uses a feature which the grader's runtime lacks.
+ * Describes a submission that uses a feature which the grader's runtime lacked.
  *
  * Only journals of kits before 0.13.0 hold such a slip.
  * Read next: slip-codes.ts.
  */
-
-const ADVICE = 'Grade it with the newest Node.js';
 
 /** Journals store this, so its names must stay (slip-codes.ts). */
 export interface OtherNodeCode {
@@ -17,13 +15,7 @@ export interface OtherNodeCode {
   readonly nodeVersion: number;
 }
 
-export function describeOtherNode({feature, runtime, nodeVersion}: OtherNodeCode): string {
-  const place = runtime === 'Deno' ? ', in a sandbox of tier 1 or 2' : '';
-  return `the submission uses ${feature}, which ${runtime} lacks. ` +
-    `${ADVICE} ${nodeVersion}${place}`;
-}
-
-/** Says whether the reason why a submission has no grade is such a feature. */
-export function asksForOtherNode(slip: string): boolean {
-  return slip.includes(ADVICE);
+/** The stored version is left out, because the kit may no longer run on it. */
+export function describeOtherNode({feature, runtime}: OtherNodeCode): string {
+  return `the submission uses ${feature}, which ${runtime} lacked. Grade it again`;
 }

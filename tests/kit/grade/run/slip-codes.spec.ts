@@ -2,7 +2,6 @@
 import {expect} from 'chai';
 import {answerForProgram} from '../../../../harness/instructor/grader/sandbox-plan';
 import type {SubmissionFound} from '../../../../harness/instructor/model/found';
-import {asksForOtherNode} from '../../../../harness/instructor/model/other-node';
 import {waitsForSandbox} from '../../../../harness/instructor/model/sandbox-identity';
 import {foundLine, madeRun, standingFrom} from './made-grades';
 
@@ -28,22 +27,23 @@ function readSlip(found: Partial<SubmissionFound>): string {
 describe('a stored error of the grader', () => {
   it('waits for a sandbox by its code, whatever its sentence', () => {
     const slip = readSlip({slips: OTHER_WORDS, slipCode: {kind: 'needs better sandbox'}});
-    expect(slip).to.satisfy(waitsForSandbox).and.not.satisfy(asksForOtherNode);
+    expect(slip).to.satisfy(waitsForSandbox);
   });
 
-  it('asks for another Node.js by its code, whatever its sentence', () => {
+  it('names a feature that was lacking by its code, and asks for no other Node.js', () => {
     const slip = readSlip({
       slips: OTHER_WORDS,
       slipCode: {kind: 'needs other node', feature: 'a modifier', runtime: 'Deno', nodeVersion: 24},
     });
-    expect(slip).to.satisfy(asksForOtherNode).and.not.satisfy(waitsForSandbox);
-    expect(slip).to.include('a modifier').and.include('Deno').and.include('24');
+    expect(slip).to.not.satisfy(waitsForSandbox);
+    expect(slip).to.equal(
+      'not graded: the submission uses a modifier, which Deno lacked. Grade it again');
   });
 
   it('is recognized by its text in an old journal', () => {
     expect(readSlip({slips: [FORMER_SANDBOX_TEXT]})).to.satisfy(waitsForSandbox);
     for (const text of FORMER_NODE_TEXTS) {
-      expect(readSlip({slips: [text]})).to.satisfy(asksForOtherNode).and.include('`util.isArray`');
+      expect(readSlip({slips: [text]})).to.match(/`util.isArray`, .* lacked\. Grade it again$/);
     }
   });
 
