@@ -32,6 +32,9 @@ export const UNREADABLE: RuleId = 'files-can-be-read';
 /** The box in which a direct test runs. */
 export const DIRECT_BOX = 'your code';
 
+/** The box in which two clients share one loaded module, in tests/7-kv/c-two-clients.ts. */
+const TWO_CLIENTS_BOX = 'the process';
+
 /** The box in which a student's unit tests run. */
 export const TEST_FILE = 'Your test file';
 
@@ -184,6 +187,9 @@ const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
     'done, and cannot start another.',
 };
 
+const SHARED_STATE_HINT = 'One client alone had no such error. Do two clients share a static ' +
+  'field, or a variable outside the class?';
+
 const FLOOD_OF_CLIENT: Omit<Rule, 'id'> = {
   rule: 'a client must wait between its requests',
   why: 'Each request is an effect. No results can arrive and no timer can fire while your code ' +
@@ -203,6 +209,9 @@ function threwWhileLoading({fault, isOfLoading}: Fault): boolean {
 function ruleOf(box: BoxId, effect: Fault, fault: Told): Omit<Rule, 'id'> {
   if (threwWhileLoading(effect)) return THROW_WHILE_LOADING;
   if (effect.isOfLoading === true && isLoop(effect)) return LOOP_WHILE_LOADING;
+  if (box === TWO_CLIENTS_BOX && (fault === 'throw' || fault === 'rejection')) {
+    return {...fault === 'throw' ? THROW_OF_CLIENT : RULES[fault], hint: SHARED_STATE_HINT};
+  }
   if (fault === 'throw' && isClient(box)) return THROW_OF_CLIENT;
   if (fault === 'flood' && isClient(box)) return FLOOD_OF_CLIENT;
   const isObject = box === OBJECT || isLoop(effect) && box === DIRECT_BOX;

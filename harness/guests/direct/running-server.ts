@@ -56,10 +56,10 @@ export class RunningServer {
   readonly server: TestServer & GivenServer;
   readonly timing: TimingRules;
   readonly reads: ReadRules;
+  readonly hasReads: boolean;
   /** The messages so far, oldest first. */
   readonly sent: SentMessage[] = [];
   private readonly dispatch: Dispatch;
-  private readonly hasReads: boolean;
   private readonly answering = new Map<ServerId, Answering>();
   private readonly lastIndexByFollower = new Map<ServerId, number>();
   private isLeading = false;

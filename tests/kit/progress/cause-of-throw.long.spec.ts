@@ -1,4 +1,4 @@
-/** A timer that outlives a leadership is reported as the cause of the error that it throws. */
+/** An error is reported with its likely cause: an old timer, or state that two clients share. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findLab} from '../../../harness/scenario/labs';
@@ -32,10 +32,10 @@ describe('an error after leadershipEnded', () => {
 
   /** @param mistake must differ for other edits, because it names the mutant's file. */
   async function failureOf(
-    name: string, mistake: string, edits: readonly Edit[],
+    name: string, mistake: string, edits: readonly Edit[], file = 'timing.ts',
   ): Promise<FailureParts> {
     const mutant = asMutant({
-      lab: 6, file: 'timing.ts', mistake, test: name, edits, harms: 'progress', says: '',
+      lab: 6, file, mistake, test: name, edits, harms: 'progress', says: '',
     });
     const test = registry.find(findLab('6'), name);
     const {shown} = await resultOf(test, {subject: layOver(mutant), host, explain: false});
@@ -62,6 +62,42 @@ describe('an error after leadershipEnded', () => {
         'direct-timer-after-leading', method, [[start, `${start} throw new TypeError();`]]);
 
       expect(origin).to.equal(undefined);
+    });
+  }
+
+  it('is not put down to timing.ts if a timer of reads.ts throws it', async () => {
+    const {origin, functions = []} = await failureOf('direct-reads-lead-again', 'a round timer', [[
+      'this.round++;',
+      'this.round++; setTimeout(() => { if (this.server.state.role !== "leader") ' +
+        'throw new TypeError(); }, 100);',
+    ]], 'reads.ts');
+
+    expect(origin).to.equal(undefined);
+    expect(functions).not.to.include('timing.leadershipEnded');
+  });
+});
+
+describe('an error while two clients run in one process', () => {
+  const host = new InProcessHost({});
+  after(() => host.close());
+
+  for (const [how, statement] of Object.entries({
+    thrown: 'throw new TypeError()', rejected: 'void Promise.reject(new TypeError())',
+  })) {
+    it(`is no server's, and gets a hint about shared state, if it is ${how}`, async () => {
+      const subject = layOver(asMutant({
+        lab: 7, file: 'kv-client.ts', mistake: `has one flag, ${how}`, test: 'two-clients',
+        harms: 'progress', says: '', edits: [
+          ['const REST_SHARE', 'let isBusy = false;\nconst REST_SHARE'],
+          ['const {clientId} = this;', 'const {clientId} = this; const isTaken = isBusy; ' +
+            `isBusy = true; setTimeout(() => { if (isTaken) ${statement}; });`],
+        ],
+      }));
+      const test = registry.find(findLab('7'), 'two-clients');
+      const {parts} = (await resultOf(test, {subject, host})).shown.failure!;
+
+      expect(`${parts.claim} ${parts.why?.text}`).to.include('TypeError').and.not.include('server');
+      expect(parts.hint).to.include('static field');
     });
   }
 });
