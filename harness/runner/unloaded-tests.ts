@@ -5,7 +5,8 @@
  * Read next: mocha-tests.ts; scenario/test-error.ts, for a lab's spec files.
  */
 import path from 'node:path';
-import {root} from '../host/register.js';
+import {compile, root} from '../host/register.js';
+import {refuseTopLevelAwait} from '../host/top-level-await';
 import {findLoadErrors, loadReportLines} from '../report/load-report';
 import {output} from '../report/output';
 import {ownCodeReader} from '../report/own-code';
@@ -17,6 +18,7 @@ import {isLabExample} from './lab-examples';
 import type {TestRun} from './test-run';
 
 const HARNESS = path.join(root, 'harness', path.sep);
+const OF_ES_MODULE = /\b(?:ES module|ESM)\b/;
 const LABS_TESTS: Subject = {name: 'tests', folder: path.join(root, 'tests')};
 
 interface UnloadedFiles {
@@ -34,11 +36,12 @@ export function tellUnloadedTests(error: unknown, file: string, run: TestRun): v
   const hasOwn = files.some(place => place.startsWith(owner.folder + path.sep));
   if (error instanceof WrongUse || !hasOwn) throw error;
   const heading = 'Your tests could not be loaded.';
-  tellLoadError(error, {heading, files, owner, plain: run.options.plain === true});
+  const cause = findCause(error, file);
+  tellLoadError(cause, {heading, files, owner, plain: run.options.plain === true});
   if (run.options.problemLine !== true) return;
   const {markUnloadedFile, writeMarker} =
     require('../report/problem-marker') as typeof import('../report/problem-marker');
-  const marker = markUnloadedFile(withOwnFrames(error), file, owner);
+  const marker = markUnloadedFile(withOwnFrames(cause), file, owner);
   output.print(`\n${writeMarker(marker, output.look(run.options))}\n`);
 }
 
@@ -46,11 +49,25 @@ export function tellUnloadedTests(error: unknown, file: string, run: TestRun): v
 export function endWithLoadError(error: unknown, file: string, solution: string): never {
   removeFakeClock();
   const folder = file.startsWith(solution + path.sep) ? solution : path.dirname(file);
-  tellLoadError(error, {
+  tellLoadError(findCause(error, file), {
     heading: `${path.basename(file)} does not load, so no test has run.`,
     files: [file], owner: {name: path.basename(folder), folder}, plain: false,
   });
   process.exit(1);
+}
+
+/**
+ * Node.js takes a file with `import.meta` or a top-level `await` for an ES module. Its error then
+ * names neither the student's mistake nor a cure that works here.
+ */
+function findCause(error: unknown, file: string): unknown {
+  if (!(error instanceof Error) || !OF_ES_MODULE.test(error.message)) return error;
+  try {
+    refuseTopLevelAwait(compile(file), file);
+    return error;
+  } catch (refusal) {
+    return refusal;
+  }
 }
 
 /** Prints the error with its line. It prefers the short report on a file that does not parse. */

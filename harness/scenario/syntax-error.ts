@@ -42,6 +42,8 @@ const CURLY_QUOTE = /[‘’“”„´]/;
 
 const HINTS_BY_MESSAGE: readonly (readonly [message: RegExp, hint: string])[] = [
   [/^await is only valid/, 'Write "async" before the function that has this "await".'],
+  [/^Cannot use 'import\.meta'/, 'Take "import.meta" out. To try your code, write a script in a ' +
+    'file of its own, and run it with npx flotilla run FILE.'],
   [/has already been declared/, 'Rename one of the two, or delete one.'],
   [/^Invalid character/, 'Delete the marked character, which may be invisible, and type it anew.'],
 ];

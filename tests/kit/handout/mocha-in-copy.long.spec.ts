@@ -168,6 +168,19 @@ function testFileBesideLab(copy: Copy): void {
       expect(status).to.equal(1);
     });
   }
+
+  for (const [code, cure] of [
+    ['import.meta.dirname', 'use `__dirname`'], ['await 1', 'must be inside an async function'],
+  ] as const) {
+    it(`says what to write in place of ${code}, also under mocha`, () => {
+      copy.write(file, `import {it} from 'mocha';\nconst a = ${code};\nit('a', () => a);`);
+      for (const command of [['harness/cli/flotilla.js', 'test'], [MOCHA]]) {
+        const {status, stdout, stderr} = copy.node(...command, file);
+        expect((stdout + stderr).replace(/\s+/g, ' ')).to.include(cure).and.include('.test.ts:2');
+        expect(status).to.equal(1);
+      }
+    });
+  }
 }
 
 function testFiles(copy: Copy): void {
