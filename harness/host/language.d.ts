@@ -12,6 +12,13 @@ interface IteratorConstructor {
 }
 
 interface JSON {
+  /* eslint-disable @typescript-eslint/no-explicit-any -- TypeScript's own parse has them. */
+  /** `context.source` is the text of a value that is no object or array. */
+  parse(
+    text: string,
+    reviver: (this: any, key: string, value: any, context: {source?: string}) => any,
+  ): any;
+  /* eslint-enable @typescript-eslint/no-explicit-any */
   /** Returns an object that `JSON.stringify` writes as exactly this text. */
   rawJSON(text: string): {readonly rawJSON: string};
   isRawJSON(value: unknown): value is {readonly rawJSON: string};

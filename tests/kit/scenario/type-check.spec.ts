@@ -69,6 +69,8 @@ describe('type errors', () => {
           'Iterator.concat("a string is refused");',
           'Math.sumPrecise([1]);',
           'let first = [1][0]; first = undefined;',
+          'JSON.parse("1", (key, value, {source}) => source?.length ?? key + value);',
+          'JSON.parse("1", (key, value) => key + value);',
         ].join('\n'));
         const errors = await checkTypes({folder: newer, name: 'skeleton'}, ['log.ts'], [checker]);
         expect(errors.map(({line}) => line)).to.deep.equal([3, 4, 5]);
