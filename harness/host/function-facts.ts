@@ -88,5 +88,15 @@ export function nameOfTop(node: AnyNode): string {
     return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'
       ? node.key.name : '';
   }
-  return node.type === 'VariableDeclarator' && node.id.type === 'Identifier' ? node.id.name : '';
+  if (node.type !== 'VariableDeclarator' || node.id.type !== 'Identifier') return '';
+  // The compiler adds this variable to a class with decorators.
+  if (node.id.name === '_metadata') return '';
+  return node.init && isClass(node.init) ? '' : node.id.name;
+}
+
+/** The compiler writes a class with decorators as `(() => { …class… })()`. */
+function isClass(value: AnyNode): boolean {
+  if (value.type !== 'CallExpression') return value.type === 'ClassExpression';
+  return isFunction(value.callee) &&
+    nodesIn(value.callee, inner => !isFunction(inner)).some(({type}) => type === 'ClassExpression');
 }

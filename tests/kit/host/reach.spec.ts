@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import vm from 'node:vm';
+import {compileText} from '../../../harness/host/compiler';
 import {instrument} from '../../../harness/host/instrumenter/insertion';
 import {MARKS, Reach} from '../../../harness/host/reach';
 
@@ -46,6 +47,24 @@ describe('statements that ran', () => {
 
     expect([...inside]).to.have.members(['size', 'last', 'add']);
     expect(statements.map(statement => statement?.inside)).to.include('late');
+  });
+
+  it('belong to the methods of a class that has decorators', () => {
+    const code = compileText(`
+      const logged = () => {};
+      export class Timing {
+        constructor() {}
+        @logged start() { this.#draw(); }
+        #draw() { return 1; }
+      }
+      @logged export class Reads { read() { return 2; } }
+    `, `${__dirname}/decorated.ts`);
+    const reach = new Reach();
+    reach.marksFor('decorated.ts', code);
+    const written = reach.take().statements.filter(statement => statement?.line !== undefined);
+
+    expect([...new Set(written.map(statement => statement!.inside))])
+      .to.have.members(['logged', 'constructor', 'start', 'draw', 'read']);
   });
 
   it('are told for the last input, and since they were told last', () => {
