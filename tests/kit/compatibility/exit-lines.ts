@@ -25,7 +25,7 @@ const WRONG_LINES = [
   'course grade 1 nowhere', 'course regrade --course nowhere', 'course merge nowhere',
   'course exam nowhere', 'course forget nobody', 'grade compact nowhere',
   'course withdraw nobody 1', 'course edit 1 --course nowhere', 'course replay nobody',
-  'course confirm 4be07a --course nowhere',
+  'course confirm 4be07a --course nowhere', 'course excuse nobody 1 --course nowhere',
   'course upload 1 --course nowhere', 'course token --course nowhere',
   'course sheet 1 --course nowhere', 'course mark nowhere', 'course compact --course nowhere',
   'course open 1 --course nowhere', 'grade replay nobody --out nowhere',

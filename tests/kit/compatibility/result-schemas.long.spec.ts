@@ -49,11 +49,11 @@ async function runTerm(trial: TrialCourse): Promise<void> {
   trial.handIn('lab1/stranger', 4, {day: 4});
   await trial.grade(1, 'lab1');
   trial.handIn('again/s102', 9, {day: 1});
-  await trial.grade(1, 'again');
+  await trial.gradeWithZeros(1, 'again');
   trial.write('lab2/lovelaceada_LATE_4100_1_log.ts', '// 7');
   trial.write('lab2/moogben_LATE_4101_2_log.ts', '// 6');
   trial.write('lab2/ashcleo_4102_3_hand-in.zip', 'no zip');
-  await trial.grade(2, 'lab2');
+  await trial.gradeWithZeros(2, 'lab2');
   await printedBy(() => {
     extendDueDate(trial.open(), {student: 's101', lab: '2', time: '1h'});
     adjustPoints(trial.open(), {student: 's101', part: '1', points: '+1', reason: 'oral'});

@@ -1,8 +1,11 @@
-/** A test that imports sinon gets timers that can be closed, as those of Node.js can. */
+/** Sinon's completed timers can be closed, as those of Node.js can. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {completeTimers} from '../../../harness/host/sinon-timers';
 
 describe('a timer of sinon\'s clock', () => {
+  before(() => completeTimers(sinon));
+
   for (const [name, open] of [
     ['sinon', () => sinon], ['a sandbox', () => sinon.createSandbox()],
   ] as const) {

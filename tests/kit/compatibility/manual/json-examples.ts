@@ -37,6 +37,9 @@ export function expectJsonRead(example: Snippet, folder: string): void {
     expect(ts.convertCompilerOptionsFromJson(options, folder).errors).to.deep.equal([]);
   } else if (file.endsWith('/programs.md')) {
     expectWireFields(fields);
+  } else if (file === 'HANDOUT.md' && 'type' in fields) {
+    // The handout warns of this field of package.json. Only Node.js reads it.
+    expect(fields).to.deep.equal({type: 'module'});
   } else {
     const isCourse = COURSE_PAGES.includes(file);
     const settingsFile = path.join(folder, isCourse ? COURSE_FILE : 'policy.json');
