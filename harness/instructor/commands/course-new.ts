@@ -92,6 +92,7 @@ export async function courseNewCommand(folder: string, options: NewCourseOptions
 export async function askAboutCourse(
   options: NewCourseOptions, ask: (question: string) => Promise<string>,
 ): Promise<NewCourseOptions> {
+  checkGiven(options);
   const questions: Readonly<Record<Asked, string>> = {
     name: 'Name of the course (Enter: that of the folder): ',
     zone: `Time zone of its due dates (Enter: ${machineZone()}): `,
@@ -131,10 +132,15 @@ function mistakeIn(key: Asked, answer: string): string {
 }
 
 /** @throws WrongUse */
-export function makeCourse(folder: string, options: NewCourseOptions): void {
+function checkGiven(options: NewCourseOptions): void {
   for (const key of ['name', 'zone', 'platform', 'students'] as const) {
     if (options[key] !== undefined) CHECKS[key](options[key]);
   }
+}
+
+/** @throws WrongUse */
+export function makeCourse(folder: string, options: NewCourseOptions): void {
+  checkGiven(options);
   const {name, platform, students, from} = options;
   const lastYear = from === undefined ? undefined : readLastYear(from);
   const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
