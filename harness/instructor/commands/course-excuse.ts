@@ -12,11 +12,12 @@ import {labNamesIn} from '../handout/choice';
 import {newAct} from '../journal/acts';
 import {worthOf} from '../model/policy';
 import type {Policy} from '../model/policy';
+import {findActExcuses} from '../points/reach';
 import {actInWords} from './act-words';
 import {findAllInClass} from './course-adjust';
 import {CourseChange} from './course-reports';
 import {wholeLab} from './grade-options';
-import {recordOnce} from './unfinished-acts';
+import {findUnfinished, recordOnce} from './unfinished-acts';
 
 export interface ExcuseRequest {
   /** A student or a team. */
@@ -34,15 +35,23 @@ export async function courseExcuseCommand(
 }
 
 /** @throws WrongUse */
-export function excuseFromLabs(course: CourseFolder, request: ExcuseRequest): void {
+export function excuseFromLabs(course: CourseFolder, {student, labs}: ExcuseRequest): void {
   const change = new CourseChange(course);
-  const {people} = change.journal.currentGrades();
-  const excused = listCountingLabs(request.labs, course.policy).flatMap(lab =>
-    findAllInClass(people, request.student, lab).map(({who, label}) => ({who, label, lab})));
+  const {people, acts} = change.journal.currentGrades();
+  const excused = listCountingLabs(labs, course.policy).flatMap(lab =>
+    findAllInClass(people, student, lab).map(({who, label}) => ({who, label, lab})));
   const act = newAct({type: 'excuse', entries: excused.map(({who, lab}) => ({who, lab}))});
+  const request = ['excuse', ...excused.map(({label, lab}) => [label, lab])];
+  const known = findActExcuses(people, {acts});
+  const isRepeat = excused.every(({who, lab}) =>
+    people.find(who).some(person => known.get(person)?.includes(lab)));
+  if (isRepeat && findUnfinished(change.journal.file, {request}) === undefined) {
+    change.finish(change.record(), 'Already excused, so nothing was recorded.');
+    return;
+  }
   const labels = new Set(excused.map(({label}) => label));
   recordOnce(change.journal.file, {
-    request: ['excuse', ...excused.map(({label, lab}) => [label, lab])],
+    request,
     record: id => change.record({...act, id}),
     finish: () =>
       change.finish(change.record(), `${actInWords(act)}.`, ({label}) => labels.has(label)),

@@ -29,11 +29,18 @@ interface Steps {
   finish(act: ActLine): void;
 }
 
-export function recordOnce(journal: string, steps: Steps): void {
+/** Finds the act that an equal command has recorded before it failed. */
+export function findUnfinished(
+  journal: string, {request, addsUp}: Pick<Steps, 'request' | 'addsUp'>,
+): HistoryEntry | undefined {
   const history = historyIn(journal);
-  const candidates = steps.addsUp === true ? history : history.slice(-1);
-  const unfinished = candidates.find(({act, isUndone}) =>
-    !isUndone && fs.existsSync(markFile(journal, act.id, steps.request)));
+  const candidates = addsUp === true ? history : history.slice(-1);
+  return candidates.find(({act, isUndone}) =>
+    !isUndone && fs.existsSync(markFile(journal, act.id, request)));
+}
+
+export function recordOnce(journal: string, steps: Steps): void {
+  const unfinished = findUnfinished(journal, steps);
   const id = unfinished?.act.id ?? newActId();
   const mark = markFile(journal, id, steps.request);
   const findEntry = (): HistoryEntry | undefined =>

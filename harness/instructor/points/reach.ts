@@ -174,7 +174,9 @@ export class Reach {
   }
 }
 
-function findActExcuses(people: People, {acts}: HandIns): ReadonlyMap<Person, readonly number[]> {
+export function findActExcuses(
+  people: People, {acts}: Pick<HandIns, 'acts'>,
+): ReadonlyMap<Person, readonly number[]> {
   const labsByPerson = new Map<Person, readonly number[]>();
   for (const {who, lab} of acts.flatMap(act => (act.type === 'excuse' ? act.entries : []))) {
     for (const person of people.find(who)) {

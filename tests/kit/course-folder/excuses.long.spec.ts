@@ -5,6 +5,7 @@ import sinon from 'sinon';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {excuseFromLabs} from '../../../harness/instructor/commands/course-excuse';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
+import {CourseChange} from '../../../harness/instructor/commands/course-reports';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {openCourse} from '../../../harness/instructor/course-folder/course';
@@ -50,6 +51,29 @@ describe('an excuse by command', () => {
     await printedBy(() => compactCourse(trial.open()));
     expect(await printedBy(() => undoInCourse(trial.open()))).to.include('No submission for lab 1');
     expect(listExcused()).to.deep.equal([]);
+  });
+
+  it('records no repeat that adds nothing, so one undo ends it', async () => {
+    await excuse('s100', '1-2');
+    expect(await excuse('s100', '1-2')).to.include('Already excused, so nothing was recorded');
+    await excuse('s100', '2-3');
+    await excuse('s100', '1');
+    await printedBy(() => undoInCourse(trial.open()));
+    expect(listExcused()).to.deep.equal(['s100: 1,2']);
+    await printedBy(() => undoInCourse(trial.open()));
+    expect(listExcused()).to.deep.equal([]);
+    await excuse('s100', '1');
+    expect(listExcused()).to.deep.equal(['s100: 1']);
+  });
+
+  it('finishes a command that failed after it had recorded its act', async () => {
+    await grade(['s100']);
+    const finish = sinon.stub(CourseChange.prototype, 'finish').throws(new Error('a full disk'));
+    expect(() => excuseFromLabs(trial.open(), {student: 's100', labs: '1'})).to.throw('full disk');
+    finish.restore();
+    expect(await excuse('s100', '1')).to.include('A command that did not finish');
+    expect(trial.gradebook()['s100']).to.match(/^EX,/);
+    expect(await excuse('s100', '1')).to.include('Already excused');
   });
 
   it('does not reach a partner, as the policy\'s does', async () => {
