@@ -33,6 +33,8 @@ export async function withFetchedDownload(
   const labs = labsAsked(labNamesIn(request.labs));
   const site = connect(course.settings.moodle.course, token);
   progress.show('Fetching from Moodle');
+  // A student may hand in after Moodle has answered for her, while the fetch goes on.
+  const startedAt = new Date().toISOString();
   const assignment = await findAssignment(site, course, labs);
   return withScratchFolder(async scratch => {
     const download = path.join(scratch, FETCHED_SOURCE);
@@ -42,6 +44,6 @@ export async function withFetchedDownload(
       const reason = `${assignment.shown} in Moodle has no files to grade`;
       throw new WrongUse([reason, ...fetched.warnings].join('. '));
     }
-    return grade({...request, download, fetched: {...fetched, title: assignment.shown}});
+    return grade({...request, download, fetched: {...fetched, title: assignment.shown, startedAt}});
   });
 }

@@ -26,7 +26,9 @@ describe('a student whom Moodle has hidden since an earlier fetch', () => {
     const header =
       'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission)';
     for (const n of [0, 1]) trial.handIn(`fetched/${idOf(n)}`, 8, {day: -1, version: `of ${n}`});
-    const fetched = {title: 'Lab 1', warnings: [], worksheet: [header, ...rows].join('\n')};
+    const worksheet = [header, ...rows].join('\n');
+    const startedAt = new Date(clock.now).toISOString();
+    const fetched = {title: 'Lab 1', warnings: [], worksheet, startedAt};
     return trial.grade(1, 'fetched', {fetched, ...SAYING_YES});
   }
 

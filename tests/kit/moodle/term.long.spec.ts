@@ -2,12 +2,14 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
+import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
 import {filesBelow} from '../compatibility/archive';
 import {ALL_REPORTS} from '../course-folder/trial-shortcuts';
-import {printedBy} from '../course-folder/trial-course';
+import {printedBy, tickOnEachLook} from '../course-folder/trial-course';
 import {ConnectedCourse, failureOf} from './connected-course';
 import {RecordedMoodle, TOKEN} from './recorded-moodle';
 
@@ -29,6 +31,28 @@ describe('a term with a connected Moodle', () => {
   after(() => {
     moodle.stop();
     trial.remove();
+  });
+
+  it('gives no 0 by a fetch that began before the deadline, but by the next one', async () => {
+    const early = new ConnectedCourse(moodle.address);
+    const clock = tickOnEachLook('2020-10-14');
+    try {
+      moodle.play('fetch');
+      moodle.intercept = () => {
+        clock.setSystemTime(Math.max(clock.now, Date.parse('2020-11-20')));
+        return false;
+      };
+      await early.fetch(1);
+      await printedBy(() => compactCourse(early.open()));
+      expect(pointsIn(early, 1)).to.include({ada: 6, eva: undefined});
+      moodle.play('fetch');
+      await early.fetch(1);
+      await printedBy(() => compactCourse(early.open()));
+      expect(pointsIn(early, 1)).to.include({ada: 6, eva: 0});
+    } finally {
+      sinon.restore();
+      early.remove();
+    }
   });
 
   it('names a saved filter, and gives no 0 to those whom it hides', async () => {
