@@ -60,7 +60,8 @@ const SAMPLE = USES.filter(({line}) => /^(grade attempts|grade-one|course exam)/
 
 /** These commands of staff start no code of a student. */
 const WITHOUT_CODE = [
-  'course', 'course adjust', 'course compact', 'course edit', 'course extend', 'course forget',
+  'course', 'course adjust', 'course compact', 'course edit', 'course excuse', 'course extend',
+  'course forget',
   'course history', 'course mark', 'course merge', 'course new', 'course release', 'course report',
   'course confirm', 'course open', 'course sheet', 'course status', 'course undo',
   'course token', 'course upload',
