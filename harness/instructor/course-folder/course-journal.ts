@@ -330,8 +330,8 @@ function changedFiles(
   const {runs} = state.handIns;
   const policy = policyLine({policy: course.policy, policyFile: course.file});
   const isCurrent = isRecorded(course, runs) && hasSamePolicy(policy, policyThatStands(runs));
-  const isNewlyDue = ({grades, listNewlyDue}: ClassGrades): boolean =>
-    grades.some(grade => listNewlyDue(grade, Date.now()).length > 0);
+  const isNewlyDue = ({grades, unreached = [], listNewlyDue}: ClassGrades): boolean =>
+    [...grades, ...unreached].some(grade => listNewlyDue(grade, Date.now()).length > 0);
   if (isCurrent && rulesChange === undefined && !isNewlyDue(state.grades()!)) return [];
   const {members} = course.classList();
   const newest = inTime(runs).at(-1);
