@@ -16,10 +16,10 @@ import {lateRuleInWords} from '../model/late-rule';
 import {momentInWords} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter, unlessConfirmed} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {listingItem, unlessConfirmed} from '../reports/items/make';
 
-export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[] {
+export function findCanvasExtensions(classGrades: ClassGrades): readonly Item[] {
   if (lateRuleInWords(classGrades.run.policy.late).length === 0) return [];
   const items = classGrades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
     const submittedAt = findUnmarkedLateTime(grade, lab, classGrades);
@@ -32,9 +32,9 @@ export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[
   const remedy = canConfirm(classGrades)
     ? `Repeat each extension with course extend. If the work was late, run: ${HOW_TO_CONFIRM}`
     : 'Repeat each extension in the policy\'s students. A course has course extend for that';
-  return listingMatter('These count as late, but Canvas does not mark their files LATE, so they ' +
+  return listingItem('These count as late, but Canvas does not mark their files LATE, so they ' +
     'may have an extension there', items,
-  ['submission is late, but not in Canvas', 'submissions are late, but not in Canvas'], remedy);
+  'lateness-differs', remedy);
 }
 
 /** Only the version that counts and the newest one can still move the points. */

@@ -35,7 +35,7 @@ import type {Extension, Policy} from '../model/policy';
 import {naming} from '../people/name-list';
 import {actInWords} from './act-words';
 import {describeUnrecorded} from './unrecorded-text';
-import {findTimeMatters, notesOnExcess} from './course-notes';
+import {findTimeItems, notesOnExcess} from './course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from './grade-options';
 import {recordOnce} from './unfinished-acts';
@@ -271,8 +271,8 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
       const own = pointsByStudent(grades)
         .filter(({label}) => labels.includes(label))
         .map(({grade}) => grade);
-      const matters = findTimeMatters(grades, time => own.includes(time.grade) && time.lab === lab);
-      for (const {text} of matters) change.say(text);
+      const items = findTimeItems(grades, time => own.includes(time.grade) && time.lab === lab);
+      for (const {text} of items) change.say(text);
       change.finish(grades, `${actInWords(act)}.`, ({label}) => labels.includes(label));
     },
   });

@@ -17,12 +17,12 @@ import {oneLine} from '../model/plain-text';
 import type {ClassGrades} from '../points/class-grades';
 import {pointsByStudent} from '../points/point-changes';
 import {REOPENED_ROW} from '../reports/formats/moodle-states';
-import type {Matter} from '../reports/formats/report-maker';
+import type {Item} from '../reports/items/item';
 import {areReportsBehind} from '../reports/report-stamp';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import {actInWords} from './act-words';
 import {setUpLabReporting} from './course-report';
-import {CourseChange, findAllMatters} from './course-reports';
+import {CourseChange, findAllItems} from './course-reports';
 import type {Reporting} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {Scope} from './moved-elsewhere';
@@ -43,7 +43,7 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
   const files = {...reporting.files};
   const change = new CourseChange(course, {journal, reporting: {...reporting, files}});
   const grades = change.journal.currentGrades();
-  const matters = findAllMatters(course, grades);
+  const matters = findAllItems(course, grades);
   recordOnce(change.journal.file, {
     request: ['confirm', ...codes],
     record(id) {
@@ -87,14 +87,14 @@ function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
 }
 
 /** @throws WrongUse */
-function listItems(code: string, matters: readonly Matter[]): readonly ConfirmedItem[] {
+function listItems(code: string, matters: readonly Item[]): readonly ConfirmedItem[] {
   const items = matters.flatMap(matter => findItems(code, matter));
   if (items.length > 0) return items;
   throw new WrongUse(`no open item has the code "${oneLine(code)}", so nothing was confirmed. ` +
     'An item gets a new code when its facts change. For today\'s codes, run: course status');
 }
 
-function findItems(code: string, matter: Matter): readonly ConfirmedItem[] {
+function findItems(code: string, matter: Item): readonly ConfirmedItem[] {
   const {codedItems = [], confirms = []} = matter;
   const isOfWhole = matter.code === code;
   if (isOfWhole && codedItems.length === 0) return confirms;

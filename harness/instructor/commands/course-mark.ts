@@ -19,7 +19,7 @@ import type {ActLine} from '../journal/acts';
 import {journalFile} from '../journal/journal';
 import {compareSheet} from '../marking/compare-sheet';
 import {notesOnMarking} from '../marking/mark-notes';
-import {findUnmarked} from '../marking/marking-matters';
+import {findUnmarked} from '../marking/marking-items';
 import {describeEntry, describeMark, quoteSide, quoteValue} from '../marking/marking-words';
 import type {GivenSheet, SheetCell} from '../marking/read-sheet';
 import {columnOfCell} from '../marking/sheet-cells';

@@ -17,7 +17,7 @@ import {notesOnOutdated} from '../grader/outdated';
 import type {Outdated} from '../grader/outdated';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import {counted} from '../../world/text-layout';
-import {notesOnUnfinished} from './course-matters';
+import {notesOnUnfinished} from './course-items';
 import type {CourseChange} from './course-reports';
 import {locateReports} from '../reports/held-uploads';
 import {STAMP_FILE} from '../reports/report-files';

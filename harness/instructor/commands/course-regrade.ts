@@ -23,7 +23,6 @@ import type {Outdated, Today} from '../grader/outdated';
 import {findPrograms, makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {howToRunPrograms} from '../grader/sandbox-tier';
 import {labNamesIn} from '../handout/choice';
-import {matterTexts} from '../reports/matters';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
@@ -33,6 +32,7 @@ import type {Submission} from '../intake/submission';
 import {forbidsPrograms} from '../model/sandbox-identity';
 import {VERDICTS} from '../model/verdicts-folder';
 import {compare} from '../reports/compare';
+import {itemTexts} from '../reports/items/wording';
 import {copyForPreview, tellPreview} from './course-preview';
 import {CourseChange, reportingOptionsFor} from './course-reports';
 import {keepDoubtsAboutTests} from './download-findings';
@@ -126,8 +126,8 @@ async function checkRegrade(
 
 /** A real run ends with the gaps that every command lists, so those are left out here. */
 function notesOnGaps(grades: ClassGrades, {isPreview}: ClassOptions): readonly string[] {
-  const listedLater = isPreview === true ? [] : matterTexts(findDownloadGaps(grades));
-  return matterTexts(findDownloadGaps(grades, {listsAllOlder: true}))
+  const listedLater = isPreview === true ? [] : itemTexts(findDownloadGaps(grades));
+  return itemTexts(findDownloadGaps(grades, {listsAllOlder: true}))
     .filter(text => !listedLater.includes(text));
 }
 

@@ -22,7 +22,7 @@ import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
-import {describeTeamEdit} from './team-matters';
+import {describeTeamEdit} from './team-items';
 import {nameLabs} from './upload-files';
 
 export interface ReportRequest {

@@ -10,10 +10,9 @@ import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {findMarkingMatters} from '../marking/marking-matters';
+import {findMarkingItems} from '../marking/marking-items';
 import {makeAdviceLines} from '../reports/canvas-labs';
-import type {AskedUploads, Matter, ReportedCourse} from '../reports/formats/report-maker';
-import {asHarmless, asRepeated, describeMatter, IN_TEXT} from '../reports/matters';
+import type {AskedUploads, ReportedCourse} from '../reports/formats/report-maker';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
@@ -32,14 +31,18 @@ import {columnsOfClass} from '../model/extras';
 import {gradebookPoints} from '../model/grade';
 import {worthOf} from '../model/policy';
 import {naming} from '../people/name-list';
-import {courseMatters} from './course-matters';
-import {findUploadMatters} from './gradebook-matters';
-import {findFlagMatters} from './flag-matters';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
+import {asHarmless, asRepeated, joinedItem} from '../reports/items/make';
+import {describeItem} from '../reports/items/wording';
+import {courseItems} from './course-items';
+import {findUploadItems} from './gradebook-items';
+import {findFlagItems} from './flag-items';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
-import {findRulesMatters} from './rules-matters';
+import {findRulesItems} from './rules-items';
 import {adviseInCourse, saysUpload} from './upload-advice';
 import {findDirectUpload, findUploadFiles} from './upload-files';
 
@@ -67,23 +70,23 @@ export function reportingOptionsFor(
 export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
-    findMatters: (grades, writing) => [
-      ...courseMatters(course, grades),
-      ...asRepeated(asHarmless(findColumnMatters(course, grades))),
-      ...findGradebookMatters(course, grades, writing), ...findMarkingMatters(grades),
+    findItems: (grades, writing) => [
+      ...courseItems(course, grades),
+      ...asRepeated(asHarmless(findColumnItems(course, grades))),
+      ...findGradebookItems(course, grades, writing), ...findMarkingItems(grades),
     ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
 }
 
 /** Lists all that `course status` and the class page have, and that the last line counts. */
-export function findAllMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
-  return [...reportedCourse(course).findMatters(grades), ...findFlagMatters(grades)];
+export function findAllItems(course: CourseFolder, grades: ClassGrades): readonly Item[] {
+  return [...reportedCourse(course).findItems(grades), ...findFlagItems(grades)];
 }
 
-function findGradebookMatters(
+function findGradebookItems(
   course: CourseFolder, grades: ClassGrades, writing?: AskedUploads,
-): readonly Matter[] {
+): readonly Item[] {
   const {moodle, uploadLabs, labsRequest} = writing ?? {};
   try {
     const options = reportingOptionsFor(course);
@@ -94,12 +97,12 @@ function findGradebookMatters(
       ...labsRequest && {labsRequest},
     };
     const isWriting = writing !== undefined && writing.keepsWorksheet !== true;
-    return findUploadMatters({...reporting, files}, grades, {isWriting});
+    return findUploadItems({...reporting, files}, grades, {isWriting});
   } catch (error) {
     if (!(error instanceof WrongUse)) throw error;
     const text = `No report can be written: ${error.message}`;
     const remedy = 'Correct that, and run: course report';
-    return [{text, remedy, headline: '1 fault stops the reports'}];
+    return joinedItem([text], {kind: 'settings', labs: ALL_LABS}, remedy);
   }
 }
 
@@ -133,14 +136,14 @@ function chooseColumns(course: CourseFolder): ReadonlyMap<number | string, LabCo
   return chosen;
 }
 
-function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonly Matter[] {
+function findColumnItems(course: CourseFolder, {grades}: ClassGrades): readonly Item[] {
   const labs = allLabs()
     .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
   const ownColumns = columnsOfClass(grades);
   const hasPoints = labs.length + ownColumns.length > 0;
   if (hasPoints && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
     const text = 'To get canvas.csv, export the gradebook from Canvas and save it as students.csv';
-    return [{text, remedy: IN_TEXT, headline: '1 export is missing: the Canvas gradebook'}];
+    return [{kind: 'no-column', labs: ALL_LABS, about: [], file: 'canvas.csv', text}];
   }
   const columns = chooseColumns(course);
   const ofOwnColumns = ownColumns.flatMap(({name, title: ownTitle}) => {
@@ -150,7 +153,7 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
       : `its column may be "${candidates.join('" or "')}"`;
     const text = `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name ` +
       `it in course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
-    return {text, remedy: IN_TEXT, headline: `1 column is not in canvas.csv: ${ownTitle}`};
+    return {kind: 'no-column', labs: [], about: [], file: 'canvas.csv', text} as const;
   });
   const ofLabs = labs.flatMap(({number: lab}) => {
     const {title, candidates} = columns.get(lab) ?? {};
@@ -159,8 +162,7 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
       : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
     const text = `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
       '"Its title (901)"}}';
-    const headline = `1 lab is not in canvas.csv: lab ${lab}`;
-    return {text, remedy: IN_TEXT, headline, labs: [lab]};
+    return {kind: 'no-column', labs: [lab], about: [], file: 'canvas.csv', text} as const;
   });
   return [...ofLabs, ...ofOwnColumns];
 }
@@ -226,7 +228,7 @@ export class CourseChange {
 
   /** Returns the item about the kit's rules, if this command is the first to go by them. */
   notesOnRules(grades: ClassGrades): readonly string[] {
-    return this.takesUpRules ? findRulesMatters(grades).map(describeMatter) : [];
+    return this.takesUpRules ? findRulesItems(grades).map(describeItem) : [];
   }
 
   /** Records today's files and the act, and returns the grades that count now. */
@@ -252,15 +254,15 @@ export class CourseChange {
     for (const note of [...this.journal.takeNotes(), ...aboutRules]) this.say(note);
     // The moves are this command's own, but the files also have those of an overlapping one.
     const latest = this.journal.recordedGrades() ?? grades;
-    const matters = findAllMatters(this.course, latest);
-    for (const {text} of matters.filter(({isRepeated}) => isRepeated)) this.say(text);
+    const items = findAllItems(this.course, latest);
+    for (const {text} of items.filter(({isRepeated}) => isRepeated)) this.say(text);
     const others = 'Graded by other tests than the rest (run: course regrade)';
     for (const note of naming(others, grades.others)) this.say(note);
     const pairs = pairStudents(this.before, pointsByStudent(grades));
     const findUpload = this.course.settings.moodle ? findDirectUpload : findUploadFiles;
     const upload = findUpload(outFolder, outShown, latest, listMovedLabs(pairs, grades));
-    if (saysUpload(matters, upload)) this.recordAdvisedLabs(latest);
-    const advice = adviseInCourse(matters, upload, outShown);
+    if (saysUpload(items, upload)) this.recordAdvisedLabs(latest);
+    const advice = adviseInCourse(items, upload, outShown);
     const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }

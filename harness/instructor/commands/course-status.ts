@@ -2,7 +2,7 @@
  * `flotilla course status` and `course history`: how the course stands, and how it got there.
  *
  * Promises: neither writes to the results.
- * Read next: course-matters.ts; act-words.ts.
+ * Read next: course-items.ts; act-words.ts.
  */
 import {leave, print} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
@@ -14,18 +14,19 @@ import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
-import {describeMatter, NO_OBSTACLE} from '../reports/matters';
 import {areReportsBehind} from '../reports/report-stamp';
 import {listReleases} from '../handout/releases';
 import {allLabs} from '../../scenario/labs';
 import {alignColumns, counted, escapeControls} from '../../world/text-layout';
 import {momentInWords} from '../model/lateness';
 import {worthOf} from '../model/policy';
+import {isNote} from '../reports/items/withholding';
+import {describeItem, NO_OBSTACLE} from '../reports/items/wording';
 import {historyIn} from '../upkeep/undo';
 import {historyLines} from './act-words';
-import {findAllMatters} from './course-reports';
+import {findAllItems} from './course-reports';
 import {movesSince} from './moved-elsewhere';
-import {describeTeamEdit} from './team-matters';
+import {describeTeamEdit} from './team-items';
 
 const REPORTS_BEHIND =
   'The reports may be older than the journal. Before you upload, run: course report';
@@ -55,14 +56,14 @@ export function statusLines(course: CourseFolder): readonly string[] {
   const journal = new CourseJournal(course, {acceptsNewOwners: true});
   const grades = journal.currentGrades();
   const recorded = journal.recordedGrades();
-  const matters = findAllMatters(course, grades);
+  const items = findAllItems(course, grades);
   const looks = [
     ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
     ...journal.notesOnForgotten(),
     ...describeEdits(course, journal, grades),
-    ...matters.filter(({isHarmless}) => !isHarmless).map(describeMatter),
-    ...matters.filter(({isHarmless}) => isHarmless)
-      .map(matter => `${describeMatter(matter)} [${NO_OBSTACLE}]`),
+    ...items.filter(item => !isNote(item)).map(describeItem),
+    ...items.filter(isNote)
+      .map(item => `${describeItem(item)} [${NO_OBSTACLE}]`),
   ];
   const students = counted(listClassRows(grades).countClass(), 'student');
   return [

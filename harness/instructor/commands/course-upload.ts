@@ -23,11 +23,12 @@ import {hasOtherPoints, LabUpload} from '../moodle/upload';
 import type {Comparison, Row} from '../moodle/upload';
 import type {ClassGrades} from '../points/class-grades';
 import {studentPage} from '../reports/html/html-report';
-import {countDoubts, describeMatter, listDoubts} from '../reports/matters';
+import {countDoubts, listDoubts} from '../reports/items/withholding';
+import {describeItem} from '../reports/items/wording';
 import {areReportsBehind} from '../reports/report-stamp';
 import {retryWhileInUse} from '../reports/reports-lock';
 import {refuseUngraded, reportCourse} from './course-report';
-import {findAllMatters, reportedCourse} from './course-reports';
+import {findAllItems, reportedCourse} from './course-reports';
 import {labsAsked} from './grade-options';
 import {isConfirmed} from './run-checks';
 import {listDecidingLabs} from './upload-files';
@@ -45,8 +46,6 @@ export interface UploadRequest extends UploadOptions {
 }
 
 const HAS_CHANGED = 'has changed meanwhile, so nothing was sent: run this command again';
-/** A fault of these files changes no grade that is sent directly. */
-const OF_FILES = /^moodle(?:-worksheet)?\.csv/;
 
 export async function courseUploadCommand(lab: string, options: UploadOptions): Promise<void> {
   const ask = process.stdin.isTTY && process.stdout.isTTY ? isConfirmed : undefined;
@@ -58,9 +57,9 @@ export async function courseUploadCommand(lab: string, options: UploadOptions): 
 export async function uploadCourse(course: CourseFolder, request: UploadRequest): Promise<number> {
   const {upload, journal, grades, lab, title} = await prepareUpload(course, request);
   const {dryRun = false, yes = false, ask} = request;
-  const doubts = listDoubts(findAllMatters(course, grades), listDecidingLabs(grades, lab))
-    .filter(({text}) => !OF_FILES.test(text));
-  print(...doubts.map(describeMatter));
+  const doubts = listDoubts(findAllItems(course, grades), listDecidingLabs(grades, lab))
+    .filter(({file}) => file === undefined);
+  print(...doubts.map(describeItem));
   const withheld = `${countDoubts(doubts)}, so nothing is sent. Settle that first`;
   if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
   let comparison = await upload.compare();

@@ -31,10 +31,9 @@ import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
-import type {Matter, MoodleWorksheet} from '../reports/formats/report-maker';
-import {
-  IN_TEXT, joinedMatter, listingMatter, offerConfirmation, unlessConfirmed,
-} from '../reports/matters';
+import type {MoodleWorksheet} from '../reports/formats/report-maker';
+import type {Item} from '../reports/items/item';
+import {joinedItem, listingItem, offerConfirmation, unlessConfirmed} from '../reports/items/make';
 import type {Setup} from './grade-setup';
 import type {DoubtAboutTests} from './run-checks';
 import {nameLabs} from './upload-files';
@@ -134,15 +133,15 @@ function listCountingWorksheets({acts}: ClassGrades, labs: readonly number[]): r
   return [...new Set(labs.flatMap(lab => listWorksheetActs(acts, lab).at(-1) ?? []))];
 }
 
-function findIgnoredWorksheets(grades: ClassGrades): readonly Matter[] {
+function findIgnoredWorksheets(grades: ClassGrades): readonly Item[] {
   return listCountingWorksheets(grades, grades.labs.map(({lab}) => lab)).flatMap(act => {
     const {warnings = [], ignoredWorksheet = []} = findFinding(grades, act) ?? {};
     if (!warnings.includes(REPLACED_WORKSHEET)) return [];
     const {labs} = worksheetIn(act)!;
-    const matter = {
+    const matter: Item = {
       text: `A worksheet for ${nameLabs(labs)} repeats an earlier one. ${REPLACED_WORKSHEET}`,
       remedy: 'If the later one is right, give that again',
-      headline: '1 worksheet was ignored', labs,
+      kind: 'download', labs, about: [],
     };
     const facts = [act.id, ignoredWorksheet].flat();
     return offerConfirmation(matter, {kind: 'ignored worksheet', lab: labs[0], facts}, grades);
@@ -195,25 +194,24 @@ function listNewest(
   return [...newest.values()];
 }
 
-export function findDownloadMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
+export function findDownloadItems(findings: Findings, grades: ClassGrades): readonly Item[] {
   const ofDownloads = listStanding(findings, grades).flatMap(({act, finding}) => {
     const {doubts, warnings} = finding;
     const {labs, source} = act;
     const download = `the download of ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
-    const overruled = doubts.length === 0 ? [] : [{
+    const overruled: readonly Item[] = doubts.length === 0 ? [] : [{
       text: `${source} was graded with --anyway (if that was right, grade it once more; ` +
         `otherwise see: course undo): ${doubts.join(' ')}`,
-      remedy: IN_TEXT,
-      headline: `${countOf(doubts.length, 'doubt')} about ${download}`,
+      kind: 'download', labs, about: [],
     }];
     const names = findRun(act, grades)?.members.map(({name}) => name) ?? [];
     const lists =
       hasMoodleName(names) ? ', its worksheet (--moodle) or its roster,' : ' or its roster';
-    const warned = joinedMatter(warnings, download,
+    const warned = joinedItem(warnings, {kind: 'download', labs},
       `Correct the download${lists} and grade it again, or grade a newer download`)
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
-    const ofLabs = (matter: Matter): Matter => ({...matter, labs});
-    const offer = (matters: readonly Matter[], kind: string, notes: readonly string[]) =>
+    const ofLabs = (matter: Item): Item => ({...matter, labs});
+    const offer = (matters: readonly Item[], kind: string, notes: readonly string[]) =>
       matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
         {kind, lab: labs[0], facts: notes.map(note => locateNote(note, act, grades))}, grades));
     return [
@@ -304,7 +302,7 @@ function listLackingInShards({listedAt}: DownloadFinding, grades: ClassGrades): 
 
 function findLeftBehind(
   act: GradingAct, finding: DownloadFinding, grades: ClassGrades,
-): readonly Matter[] {
+): readonly Item[] {
   const checksums = [...finding.leftBehind, ...listLackingInShards(finding, grades)];
   if (checksums.length === 0) return [];
   // A classmate may have handed in the same files.
@@ -316,16 +314,15 @@ function findLeftBehind(
     const doubt = {kind: 'left behind', facts: [checksum]};
     return left === undefined ? [] : unlessConfirmed({submission, labs: [left.lab]}, doubt, grades);
   }));
-  return listingMatter(
+  return listingItem(
     `Not in ${act.source}, but an earlier submission still counts (course withdraw takes it ` +
       `out; if it should count, run ${HOW_TO_CONFIRM})`,
     items,
-    ['submission is not in the newest download', 'submissions are not in the newest download'],
-    IN_TEXT);
+    'left-behind');
 }
 
 /** The doubts hold for as long as their labs' tests and the kit are the same. */
-export function findTestMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
+export function findTestItems(findings: Findings, grades: ClassGrades): readonly Item[] {
   const standing = listNewest(grades.journal?.doubts, findings.all())
     .filter(finding => finding.kind === 'tests')
     .filter(finding => {
@@ -336,8 +333,7 @@ export function findTestMatters(findings: Findings, grades: ClassGrades): readon
   return [...new Map(standing.map(finding => [finding.doubts.join(), finding])).values()]
     .map(({labs, doubts}) => ({
       text: `${doubts.join(' ')} Correct the test, and run: course regrade`,
-      remedy: IN_TEXT,
-      headline: 'The reference fails at least 1 test of your own', labs,
+      kind: 'own-test', labs, about: [],
     }));
 }
 

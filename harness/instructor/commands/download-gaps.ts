@@ -13,10 +13,10 @@ import {worthOf} from '../model/policy';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
+import type {Item} from '../reports/items/item';
 import {
-  IN_TEXT, joinedMatter, listingMatter, listShown, summarizeItems, unlessConfirmed,
-} from '../reports/matters';
+  joinedItem, listingItem, listShown, summarizeSubjects, unlessConfirmed,
+} from '../reports/items/make';
 import {listGradings} from './download-findings';
 import type {GradingAct} from './download-findings';
 
@@ -39,7 +39,7 @@ const LEFT_OUT = 'The lab was worth 0 points when the download was graded';
 /** @param listsAllOlder also lists an older download's students who have a punctual result. */
 export function findDownloadGaps(
   grades: ClassGrades, {listsAllOlder = false} = {},
-): readonly Matter[] {
+): readonly Item[] {
   const gradings = listGradings(grades);
   const gaps = grades.grades.flatMap(grade => findLeftOutLabs(grade, grades, gradings));
   for (const {attempts, ...where} of listStudentLabs(grades)) {
@@ -54,14 +54,14 @@ export function findDownloadGaps(
   const ifLost = isCourse ? `if the download is lost, run ${HOW_TO_CONFIRM}; otherwise ` : '';
   const byRemedy =
     Map.groupBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
-  return [...byRemedy].flatMap(([remedy, own]) => listingMatter(
+  return [...byRemedy].flatMap(([remedy, own]) => listingItem(
     remedy,
     own.flatMap(({grade, lab, line}) => unlessConfirmed({submission: grade.submission, labs: [lab]},
       {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]}, grades)),
-    ['submission needs its download again', 'submissions need their download again'], IN_TEXT));
+    'not-graded'));
 }
 
-export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
+export function findDoubtfulPushes(grades: ClassGrades): readonly Item[] {
   const pushes = listStudentLabs(grades).flatMap(({grade: {submission}, lab, attempts}) =>
     attempts.listDoubts().map(doubt => ({submission, lab, ...doubt})));
   // One push may count for several labs.
@@ -72,11 +72,11 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
     const facts = [...new Set(own.map(({push}) => push))].sort();
     return unlessConfirmed(item, {kind: 'push', facts}, grades);
   });
-  const {labs = [], codedItems = []} = summarizeItems(items, ['push', 'pushes']);
+  const summary = summarizeSubjects(items, 'odd-time');
   let remedy = 'Correct or delete such a push in the download, and grade that again';
   if (canConfirm(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
-  return joinedMatter(listShown(items), 'pushes', IN_TEXT)
-    .map(matter => ({...matter, labs, codedItems, text: `${matter.text}. ${remedy}`}));
+  return joinedItem(listShown(items), summary)
+    .map(matter => ({...matter, ...summary, text: `${matter.text}. ${remedy}`}));
 }
 
 function dueDateOf({ownDueDates = []}: Grade, lab: number, {run}: ClassGrades): string | undefined {

@@ -10,10 +10,6 @@ import path from 'node:path';
 import {adviseConfirming, canConfirm} from '../points/confirmations';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
-import type {Matter} from '../reports/formats/report-maker';
-import {
-  asHarmless, IN_TEXT, joinedMatter, listingMatter, offerConfirmation,
-} from '../reports/matters';
 import {WrongUse} from '../../system/wrong-use';
 import {
   namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
@@ -24,6 +20,9 @@ import {EXTRAS} from '../model/extras';
 import type {Extra, ExtraKind} from '../model/extras';
 import type {Policy, ExtraPolicy} from '../model/policy';
 import {naming} from '../people/name-list';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
+import {asHarmless, joinedItem, listingItem, offerConfirmation} from '../reports/items/make';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
 export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {
@@ -43,11 +42,11 @@ interface ListNote {
   readonly facts: readonly unknown[];
 }
 
-export function findExtraMatters(grades: ClassGrades): readonly Matter[] {
+export function findExtraItems(grades: ClassGrades): readonly Item[] {
   const all = EXTRAS.flatMap(extra => notesOnList(extra, grades));
   const [notes, facts] = [all.map(({text}) => text), all.map(note => note.facts)];
   const again = canConfirm(grades) ? 'run: course report' : 'grade again';
-  const matters = joinedMatter(notes, 'the points of exams and hunts',
+  const matters = joinedItem(notes, {kind: 'exam-list', labs: ALL_LABS},
     `Correct or complete that list, and ${again}`);
   // A policy may name a list long before its exam.
   const ofLists = notes.every(note => note.endsWith(COUNTS_NOTHING)) ? asHarmless(matters)
@@ -83,15 +82,15 @@ function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): rea
 }
 
 /** One code confirms the whole list, because a class may have such a line for each pair. */
-function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Matter[] {
+function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Item[] {
   const words = grades.extras?.twofold[kind] ?? [];
   const items = words.map(({name, meaning}) => `${name} as the ${meaning}`);
   const what = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
     'submission, so its column decided (write "SUBMISSION / ID" for each student whom you mean' +
     `${adviseConfirming('if all are right,', grades)})`;
   const doubt = {kind: 'twofold', facts: [kind, words.map(word => JSON.stringify(word)).sort()]};
-  return listingMatter(what, items.map(shown => ({shown})),
-    ['word names a student and a submission', 'words name a student and a submission'], IN_TEXT)
+  return listingItem(what, items.map(shown => ({shown, labs: ALL_LABS})),
+    'exam-list')
     .flatMap(matter => offerConfirmation(matter, doubt, grades));
 }
 

@@ -31,7 +31,7 @@ import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
 import type {TimeFlags} from './required-times';
-import {notesOnRules} from './rules-matters';
+import {notesOnRules} from './rules-items';
 import {leave, print} from '../../cli/leave';
 import {copyFindings} from '../reports/findings';
 import {WrongUse} from '../../system/wrong-use';

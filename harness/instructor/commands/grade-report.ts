@@ -5,12 +5,10 @@
  */
 import path from 'node:path';
 import {print} from '../../cli/leave';
-import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {ClassRows} from '../reports/anonymous-view';
 import {Findings} from '../reports/findings';
 import {gradeTable} from '../reports/grade-table';
-import {listDoubts, matterTexts} from '../reports/matters';
 import {FORMER} from '../reports/own-files';
 import {pastedCodeLines} from '../reports/pasted-code';
 import type {ClassGrades} from '../points/class-grades';
@@ -25,15 +23,18 @@ import type {Grade} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {hasOpenSeeds} from '../model/policy';
 import {waitsForSandbox} from '../model/sandbox-identity';
-import {findFlagMatters} from './flag-matters';
-import {findUploadMatters} from './gradebook-matters';
-import {findCommonMatters, findResultMatters, findUngraded} from './result-matters';
+import {findFlagItems} from './flag-items';
+import {findUploadItems} from './gradebook-items';
+import {findCommonItems, findResultItems, findUngraded} from './result-items';
 import {adviseWithoutCourse} from './upload-advice';
 import {findUploadFiles} from './upload-files';
 import {OPEN_SEEDS} from './grade-options';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
 import {compare} from '../reports/compare';
+import type {Item} from '../reports/items/item';
+import {listDoubts} from '../reports/items/withholding';
+import {itemTexts} from '../reports/items/wording';
 import {MOVED_POINTS, writeMovedPoints} from '../reports/moved-points';
 import type {MovedPoints} from '../reports/moved-points';
 
@@ -67,11 +68,11 @@ export function report(
   }
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);
-  const told = findResultMatters(classGrades);
+  const told = findResultItems(classGrades);
   // A course prints the repeated matters at its end.
-  const matters = reporting.files.course === undefined
+  const items = reporting.files.course === undefined
     ? [...findUngraded(classGrades), ...told] : told.filter(({isRepeated}) => !isRepeated);
-  for (const line of [...matterTexts(matters), ...notesOnFailures(classGrades)]) say(line);
+  for (const line of [...itemTexts(items), ...notesOnFailures(classGrades)]) say(line);
   for (const line of [...pastedCodeLines(shown), ...unclearFileLines(shown)]) say(line);
   if (classGrades.run.shard === undefined) {
     const written = writeAll(classGrades, reporting, say);
@@ -118,7 +119,7 @@ export function reportMoved(
 }
 
 interface Ending {
-  readonly doubts: readonly Matter[];
+  readonly doubts: readonly Item[];
   readonly isInEarnest?: boolean;
 }
 
@@ -136,25 +137,25 @@ export function sayWhatIsNext(
 }
 
 /** A gradebook may lack some students and labs, so it is not said to have the grades. */
-export function nameGradesFile(outFolder: string, doubts: readonly Matter[] = []): string {
+export function nameGradesFile(outFolder: string, doubts: readonly Item[] = []): string {
   const gradebook = findGradebook(outFolder);
   const file = pathForCaller(path.join(outFolder, gradebook ?? TOTALS_FILE));
   return adviseWithoutCourse(doubts, file, {isGradebook: gradebook !== undefined});
 }
 
 /** Returns the matters that can change a grade in the written results of a run without a course. */
-export function findOpenDoubts(grades: ClassGrades, reporting: Reporting): readonly Matter[] {
+export function findOpenDoubts(grades: ClassGrades, reporting: Reporting): readonly Item[] {
   if (grades.run.shard !== undefined) return [];
   const {labs} = findUploadFiles(reporting.outFolder, reporting.outShown, grades) ?? {};
-  return listDoubts([...findMatters(grades, reporting), ...findFlagMatters(grades)], labs);
+  return listDoubts([...findItems(grades, reporting), ...findFlagItems(grades)], labs);
 }
 
 /** Only a course can confirm a matter, so these have no codes. */
-function findMatters(grades: ClassGrades, reporting: Reporting): readonly Matter[] {
+function findItems(grades: ClassGrades, reporting: Reporting): readonly Item[] {
   return [
-    ...findUngraded(grades), ...findCommonMatters(new Findings(reporting.outFolder), grades),
-    ...findUploadMatters(reporting, grades, {isWriting: true}),
-  ].map(({code: _code, ...matter}) => matter);
+    ...findUngraded(grades), ...findCommonItems(new Findings(reporting.outFolder), grades),
+    ...findUploadItems(reporting, grades, {isWriting: true}),
+  ].map(({code: _code, ...item}) => item);
 }
 
 export function classPagePath(outFolder: string): string {
@@ -173,8 +174,8 @@ function writeAll(
   classGrades: ClassGrades, reporting: Reporting, tell: (line: string) => void,
 ): string {
   const {outFolder, outShown, makers, files, readLatest, recordGiven} = reporting;
-  const matters = files.course === undefined ? findMatters(classGrades, reporting) : [];
-  const context = {...files, matters, tell};
+  const items = files.course === undefined ? findItems(classGrades, reporting) : [];
+  const context = {...files, items, tell};
   const {counts, setAside} =
     writeReports(classGrades, {outFolder, makers, context, readLatest, recordGiven});
   if (setAside.length > 0) {

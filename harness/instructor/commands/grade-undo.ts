@@ -33,7 +33,7 @@ import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
-import {notesOnRules} from './rules-matters';
+import {notesOnRules} from './rules-items';
 import type {Scope} from './moved-elsewhere';
 import {isAtTerminal, isConfirmed} from './run-checks';
 import {adviseOnFailure, recordOnce} from './unfinished-acts';

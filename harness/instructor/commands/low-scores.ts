@@ -5,7 +5,7 @@
  * Promises: one matter per lab, and one more for the uploads that lack a file. None stands in the
  * way of an upload of grades. A confirmation holds for the files that it was given for, whoever
  * joins or leaves the list.
- * Read next: result-matters.ts; course-confirm.ts; points/marked-by-hand.ts.
+ * Read next: result-items.ts; course-confirm.ts; points/marked-by-hand.ts.
  */
 import {MISSING_FILE} from '../../scenario/fault-watch';
 import {roundPoints} from '../../scenario/points';
@@ -15,11 +15,10 @@ import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM, mayConfirmByText} from '../points/confirmations';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import {notLoaded} from '../points/not-loaded';
-import type {Matter} from '../reports/formats/report-maker';
+import type {Item, Subject} from '../reports/items/item';
 import {
-  asHarmless, findTeam, listingMatter, offerConfirmation, summarizeItems, unlessConfirmed,
-} from '../reports/matters';
-import type {CountedWords, MatterItem} from '../reports/matters';
+  asHarmless, findTeam, listingItem, offerConfirmation, summarizeSubjects, unlessConfirmed,
+} from '../reports/items/make';
 import {describeMissingFiles} from '../reports/missing-file-words';
 
 const KIND = 'low score';
@@ -30,24 +29,22 @@ const HOW_TO_ACCEPT =
   `A mark takes a student off this list. To accept all these scores, run ${HOW_TO_CONFIRM}`;
 const WITH_SLIP = {
   fact: 'compile and meet no todo, but',
-  kind: 'without a todo',
   inCourse: `${ADVICE} with course open, and use the rubric to give points back`,
   elsewhere: `${ADVICE}. In a course, you can use the rubric to give points back`,
 };
 const WITHOUT_FILE = {
   fact: 'lack a file, and',
-  kind: 'with a missing file',
   inCourse: ASK_FOR_FILE,
   elsewhere: 'The student may still have the file. If it should count, add it and grade again',
 };
 
-interface LowScore extends MatterItem {
+interface LowScore extends Subject {
   readonly lab: number;
   readonly isMarked: boolean;
   readonly lacksFile: boolean;
 }
 
-export function findLowScores(grades: ClassGrades): readonly Matter[] {
+export function findLowScores(grades: ClassGrades): readonly Item[] {
   const scores = grades.grades.flatMap(grade =>
     grade.labs.flatMap(lab => findUnconfirmed(grade, lab, grades)));
   const byLab = Map.groupBy(scores.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
@@ -108,17 +105,13 @@ function hasJudgedWrittenCode(test: ScenarioGrade): boolean {
 /** The matter's code confirms each submission by itself, also those that a mark hides. */
 function listScoresOfLab(
   lab: number, scores: readonly LowScore[], grades: ClassGrades,
-): readonly Matter[] {
+): readonly Item[] {
   const listed = scores.filter(({isMarked}) => !isMarked).map(({code: _code, ...item}) => item);
-  const {fact, kind, inCourse, elsewhere} = scores[0]!.lacksFile ? WITHOUT_FILE : WITH_SLIP;
+  const {fact, inCourse, elsewhere} = scores[0]!.lacksFile ? WITHOUT_FILE : WITH_SLIP;
   const what = `In lab ${lab}, these ${fact} earn less than half of the tests' points`;
-  const words: CountedWords = [
-    `submission ${kind} earns less than half in lab ${lab}`,
-    `submissions ${kind} earn less than half in lab ${lab}`,
-  ];
   const remedy = canConfirm(grades) ? `${inCourse}. ${HOW_TO_ACCEPT}` : elsewhere;
-  const {codedItems = []} = summarizeItems(scores, words);
+  const {codedItems = []} = summarizeSubjects(scores, 'low-score');
   const doubt = {kind: KIND, lab, facts: [codedItems.map(({code}) => code).sort()]};
-  return listingMatter(what, listed, words, remedy)
+  return listingItem(what, listed, 'low-score', remedy)
     .flatMap(matter => offerConfirmation({...matter, codedItems}, doubt, grades));
 }

@@ -3,7 +3,7 @@
  *
  * Promises: a worksheet's time dates no submission here. It only raises a doubt. An overdue student
  * without a 0 is left to missing-work.ts.
- * Read next: gradebook-matters.ts; points/moodle-dates.ts.
+ * Read next: gradebook-items.ts; points/moodle-dates.ts.
  */
 import type {HandIn} from '../journal/hand-ins';
 import {listWorksheets, saysReopened} from '../journal/worksheets';
@@ -14,23 +14,18 @@ import type {ClassGrades} from '../points/class-grades';
 import {listConfirmed} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {MISSING_WORK} from '../points/witnesses';
-import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, listingMatter, withTeam} from '../reports/matters';
-import type {CountedWords} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {asRepeated, listingItem, withTeam} from '../reports/items/make';
 
-const NOT_GRADED: CountedWords =
-  ['submission in Moodle is not graded yet', 'submissions in Moodle are not graded yet'];
-const REOPENED: CountedWords =
-  ['student with a 0 has a reopened attempt', 'students with a 0 have a reopened attempt'];
 const REMEDY = 'Download these submissions, and grade them with --moodle and a fresh worksheet';
 
-export function findNewerSubmissions(grades: ClassGrades): readonly Matter[] {
+export function findNewerSubmissions(grades: ClassGrades): readonly Item[] {
   return grades.labs
     .filter(({lab}) => listWorksheets(grades.acts, lab).length > 0)
     .flatMap(({lab}) => findInLab(grades, lab));
 }
 
-function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
+function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
   const {acts, people, grades, peopleOf} = classGrades;
   const entryByPerson = findMoodleEntries(acts, people, lab);
   const findSeenMs = makeSeenTimeSearch(classGrades, lab);
@@ -52,11 +47,11 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Matter[] {
     .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
     .map(({submission}) => ({submission, labs: [lab]}));
   return asRepeated([
-    ...listingMatter(what, newer.map(item => withTeam(item, classGrades)), NOT_GRADED, REMEDY)
-      .map(matter => ({...matter, kind: 'newer in Moodle'})),
-    ...listingMatter(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
-      REOPENED, 'Fetch the earlier attempt from Moodle, and grade it with --at')
-      .map(matter => ({...matter, kind: 'reopened in Moodle'})),
+    ...listingItem(what, newer.map(item => withTeam(item, classGrades)), 'not-graded', REMEDY)
+      .map(matter => ({...matter, confirmsAs: 'newer in Moodle'})),
+    ...listingItem(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
+      'no-zero', 'Fetch the earlier attempt from Moodle, and grade it with --at')
+      .map(matter => ({...matter, confirmsAs: 'reopened in Moodle'})),
   ]);
 }
 

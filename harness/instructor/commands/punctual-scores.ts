@@ -14,11 +14,10 @@ import {courseMoment, labClock} from '../model/lateness';
 import type {Policy} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
+import type {Item, Subject} from '../reports/items/item';
+import {listingItem, unlessConfirmed} from '../reports/items/make';
 
-export function findPunctualScores(grades: ClassGrades): readonly Matter[] {
+export function findPunctualScores(grades: ClassGrades): readonly Item[] {
   const items = grades.grades.flatMap(grade => {
     const handIns = grades.standingOf(grade).handIns;
     const exported = handIns.filter(({stated}) => stated.platformScores !== undefined);
@@ -28,13 +27,13 @@ export function findPunctualScores(grades: ClassGrades): readonly Matter[] {
   const what = 'These submissions are late, and Gradescope has a punctual one with more points ' +
     '(activate that one there, export again, and grade the new export' +
     `${adviseConfirming('if the late one should count,', grades)})`;
-  return listingMatter(what, items,
-    ['late submission hides a better one', 'late submissions hide better ones'], IN_TEXT);
+  return listingItem(what, items,
+    'other-attempt');
 }
 
 function compareWithPunctual(
   handIn: HandIn, grade: Grade, grades: ClassGrades,
-): readonly MatterItem[] {
+): readonly Subject[] {
   const {policy} = grades.run;
   const {submittedAt = '', platformScores} = handIn.stated;
   const labs = grade.labs.map(({lab}) => lab)

@@ -3,7 +3,7 @@
  *
  * Promises: only the uploads and their times decide, and never the runs that graded them. The item
  * puts a grade in doubt only if the upload that counts earns less than another.
- * Read next: partner-matters.ts, which collects these.
+ * Read next: partner-items.ts, which collects these.
  */
 import {checksumOf} from '../../submission/checksum';
 import type {HandIn} from '../journal/hand-ins';
@@ -12,9 +12,8 @@ import {settledPoints} from '../model/grade';
 import type {Grade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming, canConfirm} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
-import {asHarmless, IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
+import type {Item, Subject} from '../reports/items/item';
+import {asHarmless, listingItem, unlessConfirmed} from '../reports/items/make';
 
 interface LabOfTeam {
   readonly lab: number;
@@ -30,7 +29,7 @@ interface Rival {
 
 const DIFFERENT_WORK = 'Members of one team have uploaded different work';
 
-export function findRivalUploads(grades: ClassGrades): readonly Matter[] {
+export function findRivalUploads(grades: ClassGrades): readonly Item[] {
   const items = grades.grades
     .flatMap(grade => grade.labs.flatMap(({lab}) => describeRivals({lab, grade, grades})));
   const howToRemove = canConfirm(grades)
@@ -38,16 +37,16 @@ export function findRivalUploads(grades: ClassGrades): readonly Matter[] {
     : 'if the wrong one counts, override its points in the policy';
   const remedy = howToRemove + adviseConfirming('if the right one counts,', grades);
   return [
-    ...listingMatter(`${DIFFERENT_WORK}, and the one that counts earns less (${remedy})`,
+    ...listingItem(`${DIFFERENT_WORK}, and the one that counts earns less (${remedy})`,
       items.filter(({isLoss}) => isLoss),
-      ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT),
-    ...asHarmless(listingMatter(`${DIFFERENT_WORK}, and the best one counts (${remedy})`,
+      'other-attempt'),
+    ...asHarmless(listingItem(`${DIFFERENT_WORK}, and the best one counts (${remedy})`,
       items.filter(({isLoss}) => !isLoss),
-      ['team has the best of its uploads', 'teams have the best of their uploads'], IN_TEXT)),
+      'other-attempt')),
   ];
 }
 
-function describeRivals(place: LabOfTeam): readonly (MatterItem & {readonly isLoss: boolean})[] {
+function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss: boolean})[] {
   const {lab, grade, grades} = place;
   const rivals = listRivals(place);
   if (!haveDifferentCode(rivals.map(({handIn}) => handIn), lab)) return [];

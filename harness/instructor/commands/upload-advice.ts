@@ -2,25 +2,25 @@
  * Words the end of a command: what to upload, or how many matters stand in the way.
  *
  * Promises: it advises an upload only if no matter can change a grade in those files.
- * Read next: upload-files.ts, which chooses the files; result-matters.ts.
+ * Read next: upload-files.ts, which chooses the files; result-items.ts.
  */
-import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
-import {countDoubts, listDoubts} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {countDoubts, listDoubts} from '../reports/items/withholding';
 import type {UploadFiles} from './upload-files';
 
-export function saysUpload(matters: readonly Matter[], upload: UploadFiles | undefined): boolean {
+export function saysUpload(items: readonly Item[], upload: UploadFiles | undefined): boolean {
   if (upload === undefined || upload.instead !== undefined) return false;
-  return listDoubts(matters, upload.labs).length === 0;
+  return listDoubts(items, upload.labs).length === 0;
 }
 
 export function adviseInCourse(
-  matters: readonly Matter[], upload: UploadFiles | undefined, outShown: string,
+  items: readonly Item[], upload: UploadFiles | undefined, outShown: string,
 ): string {
-  const doubts = listDoubts(matters, upload?.labs);
+  const doubts = listDoubts(items, upload?.labs);
   const check = `${countDoubts(doubts)}. Check course status`;
   if (upload !== undefined && upload.instead === undefined) {
-    const verb = saysUpload(matters, upload) ? 'Upload' : `${check} before you upload`;
+    const verb = saysUpload(items, upload) ? 'Upload' : `${check} before you upload`;
     return `${verb} ${upload.shown}`;
   }
   const next = upload?.instead ?? `See ${outShown}/${TOTALS_FILE}`;
@@ -29,7 +29,7 @@ export function adviseInCourse(
 
 /** @param file is the gradebook, if `isGradebook` is true, and otherwise the table of totals. */
 export function adviseWithoutCourse(
-  doubts: readonly Matter[], file: string, {isGradebook}: {readonly isGradebook: boolean},
+  doubts: readonly Item[], file: string, {isGradebook}: {readonly isGradebook: boolean},
 ): string {
   const check = `${countDoubts(doubts)}. Check the class page`;
   if (isGradebook) {

@@ -122,7 +122,8 @@ function adviseOtherWorksheets(grades: ClassGrades, labs: readonly number[]): st
 }
 
 function countReopened(note: UploadNote): string {
-  const rows = note[WORKSHEET_FILE]?.matters.find(({kind}) => kind === REOPENED_ROW)?.codedItems;
+  const rows = note[WORKSHEET_FILE]?.items.find(({confirmsAs}) =>
+    confirmsAs === REOPENED_ROW)?.codedItems;
   return rows === undefined ? '' : ` (without ${counted(rows.length, 'reopened row')})`;
 }
 

@@ -4,7 +4,7 @@
  * The change is recorded in a class list. That line belongs to no act, so it outlasts an undo and
  * `compact`, and git brings it to every clone.
  * Promises: nothing is written.
- * Read next: course-journal.ts, which records it; commands/rules-matters.ts, which words it.
+ * Read next: course-journal.ts, which records it; commands/rules-items.ts, which words it.
  */
 import {definedFields} from '../../host/json';
 import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';

@@ -3,7 +3,7 @@
  *
  * Somebody may overwrite the file of teams when the pairs change, which would rewrite earlier labs.
  * Promises: pure. A renamed team, or a student who has left the class, changes no owners.
- * Read next: course-journal.ts, which refuses to record such an edit; commands/team-matters.ts.
+ * Read next: course-journal.ts, which refuses to record such an edit; commands/team-items.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
 import type {Member, RunLine} from '../journal/journal';

@@ -4,7 +4,7 @@
  * A stored policy has a `rulesVersion`, or none if it is of version 1. A policy in memory has no
  * version. Its line only says in `formerRules` that older rules have made the folder's reports.
  * Promises: a line is stored again with the version and the digest that it had.
- * Read next: journal-lines.ts, which calls this; commands/rules-matters.ts, which says what moved.
+ * Read next: journal-lines.ts, which calls this; commands/rules-items.ts, which says what moved.
  */
 import path from 'node:path';
 import {readExtraPoints} from '../inputs/extra-points';

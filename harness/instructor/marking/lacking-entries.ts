@@ -4,7 +4,7 @@
  * Promises: pure. An entry that was saved for one member on purpose is lacking for nobody. Nor is
  * one that the member had, and that somebody has since changed or removed. An item's key that is
  * pressed twice settles nothing.
- * Read next: marking-matters.ts, which lists them; changes.ts, which records the purpose.
+ * Read next: marking-items.ts, which lists them; changes.ts, which records the purpose.
  */
 import {isColumnOfNoLab} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';

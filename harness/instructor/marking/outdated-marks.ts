@@ -3,7 +3,7 @@
  *
  * Promises: such a mark still counts. Every mark that is listed can be settled in its lab's sheet.
  * A bonus is listed as above the maximum only if the lab's points have risen since.
- * Read next: marking-matters.ts, which lists them; changes.ts, which confirms them.
+ * Read next: marking-items.ts, which lists them; changes.ts, which confirms them.
  */
 import type {MarkBasis} from '../journal/acts';
 import {roundPoints, sumOf} from '../model/grade';

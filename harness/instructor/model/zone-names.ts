@@ -2,7 +2,7 @@
  * Tells the names of time zones that mean one place from those that may mislead.
  *
  * Node.js takes `BST` for Bangladesh, and `EST` for a zone without summer time.
- * Read next: commands/course-new.ts, which refuses such names; commands/zone-matters.ts.
+ * Read next: commands/course-new.ts, which refuses such names; commands/zone-items.ts.
  */
 const USUAL_MEANINGS: readonly (readonly [names: RegExp, zones: string])[] = [
   [/^(BST|GMT|GB|UK)$/i, 'Europe/London'],

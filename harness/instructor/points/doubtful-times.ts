@@ -2,7 +2,7 @@
  * Finds the times from a roster or from --at that decide a late penalty, and are probably wrong.
  *
  * Promises: pure. Such a time still counts as it was given.
- * Read next: commands/guess-matters.ts, which lists them.
+ * Read next: commands/guess-items.ts, which lists them.
  */
 import {checksumOf} from '../../submission/checksum';
 import {inputsCameAt} from '../journal/arrivals';

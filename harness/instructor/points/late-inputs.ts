@@ -3,7 +3,7 @@
  *
  * A clone has only the newest files, so nobody knows what such a lab earned at its own time.
  * Promises: pure. The lab still counts at that time.
- * Read next: journal/arrivals.ts; commands/guess-matters.ts, which lists them.
+ * Read next: journal/arrivals.ts; commands/guess-items.ts, which lists them.
  */
 import {checksumOf} from '../../submission/checksum';
 import {cameIn, inputsCameAt} from '../journal/arrivals';

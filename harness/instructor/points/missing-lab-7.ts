@@ -4,7 +4,7 @@
  * Their copy may lack lab 7. It then told them to skip the work on snapshots, which the grader
  * still tests. Only staff know which copy they handed out.
  * Promises: pure. The points still count.
- * Read next: model/left-out-labs.ts; commands/guess-matters.ts, which lists them.
+ * Read next: model/left-out-labs.ts; commands/guess-items.ts, which lists them.
  */
 import {findLab, needsOf} from '../../scenario/labs';
 import type {LabFound} from '../model/found';

@@ -8,7 +8,7 @@
  * A part may also test an earlier part's files further. A stand-in then cures mistakes that cost
  * nothing in the earlier part.
  * Promises: pure. The points still count. Gradings before schema 8 do not say what was replaced.
- * Read next: grader/engine/stand-ins.ts; commands/guess-matters.ts, which lists them.
+ * Read next: grader/engine/stand-ins.ts; commands/guess-items.ts, which lists them.
  */
 import {definedFields} from '../../host/json';
 import {allLabs} from '../../scenario/labs';

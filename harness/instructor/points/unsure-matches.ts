@@ -3,7 +3,7 @@
  *
  * Promises: pure. A match stays in doubt until staff or a roster confirm it, or its submission is
  * withdrawn.
- * Read next: people/confirmed-owners.ts; commands/match-matters.ts, which words them.
+ * Read next: people/confirmed-owners.ts; commands/match-items.ts, which words them.
  */
 import type {ConfirmedItem} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';

@@ -14,15 +14,15 @@ import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {anonymizeFile, anonymizeGrade} from './anonymous-grade';
 import type {StaffGrade} from './anonymous-grade';
-import type {Matter} from './formats/report-maker';
 import {flagsOf} from './html/flags';
 import type {Flag} from './html/flags';
+import type {Item} from './items/item';
 import {countStudents, labState} from './lab-states';
 import type {StandingPair} from './similar-pairs';
 import {isUnmatched, isWaitingSender} from './senders';
 
 const WORD_BREAK = /[^\w-]+/;
-const HIDDEN_MATTER = 'The details may name a student, so only the terminal shows them. In a ' +
+const HIDDEN_DETAILS = 'The details may name a student, so only the terminal shows them. In a ' +
   'course, run: course status';
 
 export function isAnonymous(grade: Pick<Grade, 'isAnonymous'>): boolean {
@@ -105,17 +105,18 @@ export function flagsForStaff(flags: readonly Flag[], grade: StaffGrade): readon
 }
 
 /** A text that tells of an anonymous submission may quote it, unless it only lists the name. */
-export function matterForStaff(matter: Matter, grades: readonly Grade[]): Matter {
-  if (matter.quotesNobody === true) return matter;
-  const {text, headline = '1 matter needs a look', submissions = []} = matter;
-  const list = nameList(submissions.map(names => names.join(' and ')));
+export function itemForStaff(item: Item, grades: readonly Grade[]): Item {
+  if (item.quotesNobody === true) return item;
+  const {text, about} = item;
+  const list = nameList([...new Set(about.flatMap(({submission, other}) =>
+    (other === undefined ? submission ?? [] : `${submission} and ${other}`)))]);
   const rest = text.replace(`: ${list}`, ' ');
   const moodleNames = grades.filter(isAnonymous)
     .flatMap(({submission}) => platformNameIn(submission)?.name ?? []);
   // A file of a download begins with the submission's name.
   const mayQuote = moodleNames.some(name => rest.includes(`${name}_`)) ||
     rest.split(WORD_BREAK).some(word => PSEUDONYM.test(word) || word.startsWith('anon_'));
-  return mayQuote ? {...matter, headline, text: HIDDEN_MATTER} : matter;
+  return mayQuote ? {...item, text: HIDDEN_DETAILS, details: [HIDDEN_DETAILS]} : item;
 }
 
 export function pairForStaff(pair: StandingPair, grades: readonly Grade[]): StandingPair {

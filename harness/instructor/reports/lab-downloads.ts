@@ -16,8 +16,9 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {findMoodleEntries} from '../points/moodle-dates';
-import type {GroupUpload, Matter, ReportContext} from './formats/report-maker';
-import {asHarmless, listingMatter, offerConfirmation} from './matters';
+import type {GroupUpload, ReportContext} from './formats/report-maker';
+import type {Item} from './items/item';
+import {asHarmless, listingItem, offerConfirmation} from './items/make';
 
 /** One submission in a download of Canvas or Moodle. */
 export interface PlatformUpload {
@@ -39,7 +40,6 @@ interface StoredUpload extends PlatformUpload {
 /** The part of a name from Canvas that a team's copies share: the file's number and its name. */
 const CANVAS_FILE = /^(?:(?:LATE_)?anon_[A-Za-z0-9]+|.+?_\d+)_(\d{3,}_.+)$/s;
 
-const MAY_MISS_PARTNER = ['page may miss a partner', 'pages may miss a partner'] as const;
 
 /** Returns the labs of each grading, with the newest last. */
 export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
@@ -60,7 +60,7 @@ function chooseUploadLabs(grades: ClassGrades): readonly number[] {
 /** @param askedLabs defaults to the labs that were graded last. */
 export function findUploads(
   classGrades: ClassGrades, askedLabs: readonly number[] = chooseUploadLabs(classGrades),
-): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'partnerMatters'>> {
+): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs' | 'partnerItems'>> {
   const {gradeOf, findGroupResult} = classGrades;
   const uploads = new Map<string, readonly string[]>();
   const groupUploads: GroupUpload[] = [];
@@ -86,8 +86,8 @@ export function findUploads(
       uploads.set(first.submission, files);
     }
   }
-  const partnerMatters = doubtPartners(classGrades, doubted, uploadLabs);
-  return {uploads, groupUploads, uploadLabs, partnerMatters};
+  const partnerItems = doubtPartners(classGrades, doubted, uploadLabs);
+  return {uploads, groupUploads, uploadLabs, partnerItems};
 }
 
 /** In an individual assignment, a partner gets the page only in a folder with her own number. */
@@ -144,7 +144,7 @@ function isInSubmission(entry: WorksheetEntry | undefined): boolean {
 
 function doubtPartners(
   grades: ClassGrades, uploads: readonly PlatformUpload[], labs: readonly number[],
-): readonly Matter[] {
+): readonly Item[] {
   const what = 'feedback.zip: the kit cannot tell whether these pages reach the whole team';
   const remedy = 'In an individual assignment, only the uploader gets hers. To reach all, run ' +
     `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has the class ` +
@@ -153,8 +153,8 @@ function doubtPartners(
   const items = uploads.map(({name}) => ({shown: name, labs}));
   const people = [...new Set(uploads.flatMap(({unsure = []}) => unsure))];
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
-  return asHarmless(listingMatter(what, items, MAY_MISS_PARTNER, remedy))
-    .flatMap(matter => offerConfirmation(matter, doubt, grades));
+  return asHarmless(listingItem(what, items, 'no-page', remedy))
+    .flatMap(item => offerConfirmation({...item, file: 'feedback.zip'}, doubt, grades));
 }
 
 /** An older download adds only the uploads of students whom no newer one has. */

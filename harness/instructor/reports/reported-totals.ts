@@ -4,7 +4,7 @@
  * The journal stores no points, so only the reports know what an earlier kit made of it. Every
  * release has written grades.csv, with the same titles.
  * Promises: nothing is written.
- * Read next: formats/grades-csv.ts; commands/rules-matters.ts.
+ * Read next: formats/grades-csv.ts; commands/rules-items.ts.
  */
 import {definedFields} from '../../host/json';
 import {readGivenFile} from '../inputs/lists/given-file';

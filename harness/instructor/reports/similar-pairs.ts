@@ -15,8 +15,8 @@ import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Confirmable} from '../points/confirmations';
 import {pairForStaff} from './anonymous-view';
 import type {Excerpt, Findings, PairFinding, PairSide} from './findings';
-import type {Matter} from './formats/report-maker';
-import {findTeam, listShown} from './matters';
+import type {Item} from './items/item';
+import {findTeam, listShown} from './items/make';
 
 export const SIMILAR_PAGE = 'similarity.html';
 export const NO_VERDICT = 'A list to look at, never a verdict: there are few ways to write a ' +
@@ -118,14 +118,15 @@ function nameSides(finding: PairFinding, holders: Holders, file: string): readon
 }
 
 /** Makes one matter for each comparison's labs. */
-export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter[] {
+export function findPairItems(pairs: readonly StandingPair[]): readonly Item[] {
   return [...Map.groupBy(pairs, ({labs}) => String(labs)).values()].map(own => {
     const {labs} = own[0]!;
     const byNames =
       Map.groupBy(own, ({one, other}) => JSON.stringify([one.name, other.name].sort()));
     const items = [...byNames.values()].map(same => {
       const {one, other, open} = same.at(-1)!;
-      return {shown: `${one.name} and ${other.name}`, names: [one.name, other.name], ...open};
+      const shown = `${one.name} and ${other.name}`;
+      return {shown, submission: one.name, other: other.name, labs, ...open};
     });
     const headline = countOf(items.length, 'pair shares code', 'pairs share code');
     const text = `${headline} in ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, which ` +
@@ -133,10 +134,7 @@ export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter
     const codedItems = own.flatMap(({open}) => (open ? {...open, submission: undefined} : []));
     const remedy = `Read the code. To dismiss a harmless pair, ${
       codedItems.length === 0 ? 'delete the file that the page names' : `run ${HOW_TO_CONFIRM}`}`;
-    const submissions = items.map(({names}) => names);
-    return {
-      text, remedy, headline, labs, submissions, codedItems, page: SIMILAR_PAGE, isHarmless: true,
-    };
+    return {kind: 'similar', labs, about: items, text, remedy, codedItems, page: SIMILAR_PAGE};
   });
 }
 

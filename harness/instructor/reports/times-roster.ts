@@ -3,7 +3,7 @@
  *
  * Promises: a roster has only names of submissions, so it changes no owner. It leaves out anonymous
  * work. Its column is the lab's own, so it dates no other lab by mistake.
- * Read next: commands/time-matters.ts, which names it; own-files.ts, which keeps a filled one.
+ * Read next: commands/time-items.ts, which names it; own-files.ts, which keeps a filled one.
  */
 import {stringify} from 'csv-stringify/sync';
 import {versionsOf} from '../journal/versions';

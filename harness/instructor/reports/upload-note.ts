@@ -10,8 +10,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
 import type {LabsNote} from './canvas-labs';
-import type {AskedUploads, Matter} from './formats/report-maker';
+import type {AskedUploads} from './formats/report-maker';
 import {locateReports} from './held-uploads';
+import type {Item} from './items/item';
+import {readStoredWarning} from './items/stored-warnings';
+import type {StoredWarning} from './items/stored-warnings';
 import {listLatestLabs} from './lab-downloads';
 import {writeIfChanged} from './whole-files';
 
@@ -22,7 +25,7 @@ export const FEEDBACK_FILE = 'feedback.zip';
 
 interface NotedFile {
   readonly labs: readonly number[];
-  readonly matters: readonly Matter[];
+  readonly items: readonly Item[];
 }
 
 export interface UploadNote {
@@ -31,9 +34,16 @@ export interface UploadNote {
   readonly canvasLabs?: LabsNote | undefined;
 }
 
+interface StoredNote extends Omit<UploadNote, typeof WORKSHEET_FILE> {
+  readonly [WORKSHEET_FILE]?: NotedFile | {
+    readonly labs: readonly number[];
+    readonly matters: readonly StoredWarning[];
+  };
+}
+
 interface WrittenReports {
   readonly names: ReadonlySet<string>;
-  readonly matters: readonly Matter[];
+  readonly items: readonly Item[];
   readonly zipLabs: readonly number[];
   readonly asked: AskedUploads;
   readonly canvasLabs: LabsNote | undefined;
@@ -49,11 +59,11 @@ function findWorksheetLabs(
 /** @throws CannotWrite */
 export function noteUploads(
   outFolder: string, grades: ClassGrades,
-  {names, matters, zipLabs, asked, canvasLabs}: WrittenReports,
+  {names, items, zipLabs, asked, canvasLabs}: WrittenReports,
 ): void {
   const worksheet = {
     labs: findWorksheetLabs(grades, asked),
-    matters: matters.filter(({text}) => text.startsWith(WORKSHEET_FILE)),
+    items: items.filter(({file}) => file === WORKSHEET_FILE),
   };
   const kept = asked.keepsWorksheet === true ? readUploadNote(outFolder) : {};
   const note: UploadNote = {
@@ -69,9 +79,13 @@ export function noteUploads(
 export function readUploadNote(outFolder: string): UploadNote {
   const isThere = (name: string): boolean => fs.existsSync(locateReports(outFolder)(name));
   try {
-    const note = JSON.parse(fs.readFileSync(path.join(outFolder, NOTE_FILE), 'utf8')) as UploadNote;
+    const note = JSON.parse(fs.readFileSync(path.join(outFolder, NOTE_FILE), 'utf8')) as StoredNote;
+    const worksheet = isThere(WORKSHEET_FILE) ? note[WORKSHEET_FILE] : undefined;
     return {
-      [WORKSHEET_FILE]: isThere(WORKSHEET_FILE) ? note[WORKSHEET_FILE] : undefined,
+      [WORKSHEET_FILE]: worksheet && {
+        labs: worksheet.labs,
+        items: 'items' in worksheet ? worksheet.items : worksheet.matters.map(readStoredWarning),
+      },
       [FEEDBACK_FILE]: isThere(FEEDBACK_FILE) ? note[FEEDBACK_FILE] : undefined,
       canvasLabs: note.canvasLabs,
     };

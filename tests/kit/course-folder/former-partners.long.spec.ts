@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
-import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
+import {findGuessItems} from '../../../harness/instructor/commands/guess-items';
 import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../harness/instructor/journal/journal';
@@ -24,7 +24,7 @@ describe('a late submission without the partner', () => {
   });
 
   const journal = (): string => journalFile(course.open().resultsFolder);
-  const matters = (): string => JSON.stringify(findGuessMatters(classGradesIn(journal())));
+  const matters = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
   const adasTotal = (): number => Number(course.gradebook()['s100']!.split(',').at(-1));
 
   async function handInTogether(): Promise<void> {

@@ -1,11 +1,12 @@
 /** A course reads Gradescope's roster and the history in its export without losing a grade. */
 import {expect} from 'chai';
-import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import {courseItems} from '../../../harness/instructor/commands/course-items';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {listDoubts, matterTexts} from '../../../harness/instructor/reports/matters';
+import {listDoubts} from '../../../harness/instructor/reports/items/withholding';
+import {itemTexts} from '../../../harness/instructor/reports/items/wording';
 import {dueOn, gradeWithFake, printedBy, TrialCourse} from './trial-course';
 import {refusalOf, TrialSheet} from './trial-sheet';
 
@@ -29,8 +30,8 @@ describe('a course on Gradescope', () => {
 
   const totals = (): readonly unknown[] =>
     currentGrades(trial.open()).grades.map(({student, total}) => [student?.id, total]);
-  const matters = () => courseMatters(trial.open(), currentGrades(trial.open()));
-  const doubts = (): string => matterTexts(listDoubts(matters())).join('\n');
+  const matters = () => courseItems(trial.open(), currentGrades(trial.open()));
+  const doubts = (): string => itemTexts(listDoubts(matters())).join('\n');
 
   /** The first try is the active one, and its code earns `points` before any penalty. */
   function gradeAnn(points: number, tries: readonly Try[], more = {}): Promise<string> {
@@ -79,7 +80,7 @@ describe('a course on Gradescope', () => {
     listClass('Role', 'TA', 'Instructor');
     await trial.regrade();
     expect(totals()).to.deep.equal([['s1', 8]]);
-    expect(matterTexts(matters()).join()).to.include('1 member of staff is left out')
+    expect(itemTexts(matters()).join()).to.include('1 member of staff is left out')
       .and.include('1 member of staff has a grade');
     expect(doubts()).not.to.include('students.csv');
   });

@@ -6,7 +6,7 @@ import {compactJournal} from '../../../harness/instructor/commands/compact-journ
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {runGrading} from '../../../harness/instructor/commands/grade';
-import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
+import {findGuessItems} from '../../../harness/instructor/commands/guess-items';
 import {handInTimesCommand} from '../../../harness/instructor/commands/hand-in-times';
 import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
@@ -31,7 +31,7 @@ describe('late work in an earlier lab\'s file', () => {
 
   const journal = (): string => journalFile(course.open().resultsFolder);
   const total = (): number => Math.max(...classGradesIn(journal()).grades.map(row => row.total));
-  const matters = (): string => JSON.stringify(findGuessMatters(classGradesIn(journal())));
+  const matters = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
   const withdraw = (lab: number): Promise<string> =>
     printedBy(() => withdrawHandIn(course.open(), {student: 's100', lab: String(lab)}));
 

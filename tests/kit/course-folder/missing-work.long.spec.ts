@@ -7,14 +7,14 @@ import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
+import {findAllItems} from '../../../harness/instructor/commands/course-reports';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {settledPoints} from '../../../harness/instructor/model/grade';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
+import type {Item} from '../../../harness/instructor/reports/items/item';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';
 import {findLab} from '../../../harness/scenario/labs';
 import {dueOn, NAMES, printedBy, SAYING_YES, tickOnEachLook, TrialCourse} from './trial-course';
@@ -66,8 +66,8 @@ describe('missing work', () => {
       .filter(own => own.grade.missed?.includes(1)).map(({who}) => who.student!.id!).sort();
   }
 
-  function findItems(words = ITEM): readonly Matter[] {
-    return findAllMatters(trial.open(), currentGrades(trial.open()))
+  function findItems(words = ITEM): readonly Item[] {
+    return findAllItems(trial.open(), currentGrades(trial.open()))
       .filter(({text}) => text.includes(words));
   }
 
@@ -277,7 +277,7 @@ describe('missing work', () => {
       await printedBy(() => reportCourse(trial.open()));
       await printedBy(() => compactCourse(trial.open()));
       expect(listZeros()).to.deep.equal(['u11']);
-      expect(findItems()[0]!.headline).to.equal('8 students have no submission and no 0');
+      expect(findItems()[0]!.about).to.have.lengthOf(8);
     });
 
     it('keeps its item when a comment or a reason has the code', async () => {

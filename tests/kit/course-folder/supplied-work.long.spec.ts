@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
-import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import {courseItems} from '../../../harness/instructor/commands/course-items';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {BrokenLabFound, ScenarioFound} from '../../../harness/instructor/model/found';
@@ -44,7 +44,7 @@ describe('a stand-in for a file in which a later part continues', () => {
 
   const read = (): ClassGrades => classGradesIn(journalFile(course.open().resultsFolder));
   const checksum = (): string => read().grades.flatMap(({labs}) => labs)[0]!.checksum!;
-  const listed = (): string => courseMatters(course.open(), read())
+  const listed = (): string => courseItems(course.open(), read())
     .map(({text}) => text).filter(text => text.includes('stand-in')).join();
   const adjust = (points: string, reason: string): Promise<string> =>
     printedBy(() => adjustPoints(course.open(), {student: 's100', part: '7', points, reason}));

@@ -7,7 +7,7 @@ import {compactJournal} from '../../../harness/instructor/commands/compact-journ
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
+import {findAllItems} from '../../../harness/instructor/commands/course-reports';
 import {courseHistory} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {WrongUse} from '../../../harness/system/wrong-use';
@@ -38,7 +38,7 @@ describe('the rules for times:', () => {
   const grade = (lab: number, download: string, more = {}) =>
     trial.grade(lab, download, {fileTimes: false, ...more});
   const report = (request = {}) => printedBy(() => reportCourse(trial.open(), request));
-  const findItem = (words: RegExp) => findAllMatters(trial.open(), currentGrades(trial.open()))
+  const findItem = (words: RegExp) => findAllItems(trial.open(), currentGrades(trial.open()))
     .find(({text}) => words.test(text));
   const confirm = (words: RegExp) =>
     printedBy(() => confirmItems(trial.open(), [findItem(words)!.code!]));

@@ -6,7 +6,7 @@ import sinon from 'sinon';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {findAllMatters} from '../../../harness/instructor/commands/course-reports';
+import {findAllItems} from '../../../harness/instructor/commands/course-reports';
 import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
 import type {Grade} from '../../../harness/instructor/model/grade';
@@ -137,7 +137,7 @@ describe('work without a hand-in time', () => {
       trial.handIn('second/s100', 9);
       await grade('second', {at: handedInOn(2)}, 2);
       expect(cellsOfAda()).to.equal(',9,,');
-      const item = findAllMatters(trial.open(), grades()).find(({text}) => WAITS.test(text));
+      const item = findAllItems(trial.open(), grades()).find(({text}) => WAITS.test(text));
       expect(item?.labs).to.deep.equal([1, 2]);
     });
 

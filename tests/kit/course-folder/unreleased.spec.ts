@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {OwnSkeleton} from '../../../harness/instructor/handout/own-skeleton';
 import {choose} from '../../../harness/instructor/handout/choice';
-import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import {courseItems} from '../../../harness/instructor/commands/course-items';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
 import {unreleasedChanges} from '../../../harness/instructor/commands/unreleased';
@@ -45,7 +45,7 @@ describe('changes that are not released', () => {
   describe('in the course\'s skeleton', () => {
     const LOG = readKitFile('skeleton/log.ts');
     const ITEM = 'Not released to students yet (run: course release): ';
-    const status = () => courseMatters(trial.open(), currentGrades(trial.open()))
+    const status = () => courseItems(trial.open(), currentGrades(trial.open()))
       .map(({text}) => text).filter(text => text.includes('skeleton/'));
 
     beforeEach(() => {

@@ -5,10 +5,10 @@ import {confirmItems} from '../../../harness/instructor/commands/course-confirm'
 import {findOutranked} from '../../../harness/instructor/commands/course-notes';
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
-import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
+import {findGuessItems} from '../../../harness/instructor/commands/guess-items';
 import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {describeMatter} from '../../../harness/instructor/reports/matters';
+import {describeItem} from '../../../harness/instructor/reports/items/wording';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {handedInOn, printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
@@ -16,12 +16,12 @@ const UPLOAD = /\. Upload \S*canvas\.csv/;
 const ONE_DOUBT = '1 item can still change a grade. Check course status before you upload';
 
 describe('the advice to upload', () => {
-  const doubt = {text: 'A doubt', remedy: 'Settle it', labs: [1]};
+  const doubt = {kind: 'download', text: 'A doubt', about: [], labs: [1]} as const;
 
-  it('counts only the matters that can change a grade in that file', () => {
-    const matters = [doubt, {...doubt, labs: [2], isHarmless: true as const}];
+  it('counts only the items that can change a grade in that file', () => {
+    const items = [doubt, {...doubt, labs: [2], isHarmless: true as const}];
     const advise = (labs: readonly number[]): string =>
-      adviseInCourse(matters, {shown: 'sheet.csv', labs}, 'results');
+      adviseInCourse(items, {shown: 'sheet.csv', labs}, 'results');
     expect(advise([2])).to.equal('Upload sheet.csv');
     expect(advise([1, 2])).to.equal(`${ONE_DOUBT} sheet.csv`);
   });
@@ -104,8 +104,8 @@ describe('a doubt in a course', () => {
     const inCourse = currentGrades(trial.open());
     const runs = inCourse.journal!.runs.filter(({isClassList}) => !isClassList);
     const [text, plainText] = [inCourse, {...inCourse, journal: {...inCourse.journal!, runs}}]
-      .map(grades => [...findGuessMatters(grades), ...findOutranked(grades)])
-      .map(matters => matters.map(describeMatter).join('\n'));
+      .map(grades => [...findGuessItems(grades), ...findOutranked(grades)])
+      .map(items => items.map(describeItem).join('\n'));
     expect(text!.match(/right, run course confirm CODE\).*\[[0-9a-f]{6}\]/g)).to.have.length(2);
     expect(plainText).to.include('over half a year').and.include('An earlier submission counts');
     expect(plainText).not.to.match(/course confirm|\[[0-9a-f]{6}\]/);

@@ -35,8 +35,8 @@ export function servedPages(
     findFlags: (grade: Grade) => findOpenFlags(grade, grades),
     rubric: listUsedItems(grades), standingOf,
   };
-  const findMatters = computedOnce(() => reported.findMatters(grades));
-  const draw = pagesOnDemand(grades.grades, context, findMatters);
+  const findItems = computedOnce(() => reported.findItems(grades));
+  const draw = pagesOnDemand(grades.grades, context, findItems);
   return name => {
     if (name === `report/${SIMILAR_PAGE}`) {
       const pairs = listStandingPairs(new Findings(course.resultsFolder), grades);

@@ -3,7 +3,7 @@
  *
  * Promises: a dispute comes before a doubt about the submission, and settling it confirms nothing.
  * A choice is found again only while everything that it showed is unchanged.
- * Read next: marking-matters.ts, which lists the same under "Before you upload".
+ * Read next: marking-items.ts, which lists the same under "Before you upload".
  */
 import crypto from 'node:crypto';
 import {earnedPoints, settledPoints} from '../../model/grade';

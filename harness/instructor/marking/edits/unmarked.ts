@@ -4,7 +4,7 @@
  * Promises: everybody whom `course status` lists for a column of this lab is unmarked. In a lab
  * without a column, so is everybody whose submission nobody has answered. A column of no lab, such
  * as a midterm, makes no difference.
- * Read next: lab-marking.ts; marking-matters.ts.
+ * Read next: lab-marking.ts; marking-items.ts.
  */
 import {withoutConfirmations} from '../../points/confirmations';
 import {findMarkedLabs} from '../../points/marked-by-hand';

@@ -8,7 +8,7 @@
 import {allLabs} from '../../../scenario/labs';
 import type {Grade} from '../../model/grade';
 import {worthOf} from '../../model/policy';
-import type {MatterItem} from '../matters';
+import type {Subject} from '../items/item';
 import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
 import {surePoints} from './match-students';
 import type {CanvasColumn, ReportContext} from './report-maker';
@@ -27,14 +27,15 @@ export interface ExportedColumn {
 }
 
 const NOT_ASSIGNED = {
-  kind: 'not assigned in Canvas',
-  words: ['student is not assigned in Canvas', 'students are not assigned in Canvas'],
+  confirmsAs: 'not assigned in Canvas',
+  kind: 'cell-refused',
   remedy: 'Assign it to them in Canvas, and export the gradebook again',
 } as const;
 
 const HIDDEN = {
-  kind: 'hidden in Canvas',
-  headline: '1 column was exported while Canvas hid the names',
+  confirmsAs: 'hidden in Canvas',
+  kind: 'anonymous',
+  about: [],
   remedy: 'Once anonymous grading is turned off in Canvas, export the gradebook again',
 } as const;
 
@@ -49,7 +50,7 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
   }
   const isOmitted = omits({...exported, cells}, context);
   const differing = cells.filter(staysDifferent);
-  const lowered: MatterItem[] = [];
+  const lowered: Subject[] = [];
   for (const cell of cells) {
     const text = textForCanvas(cell);
     if (text === undefined) continue;

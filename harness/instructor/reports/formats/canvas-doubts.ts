@@ -6,10 +6,11 @@
  * Read next: canvas-column.ts, which fills the cells; ../canvas-work.ts.
  */
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
-import {confirmableMatter, summarizeItems} from '../matters';
-import type {CountedWords, MatterItem} from '../matters';
+import type {Item, Subject} from '../items/item';
+import type {ItemKind} from '../items/kinds';
+import {confirmableItem, summarizeSubjects} from '../items/make';
 import {isTotal, listed} from './match-students';
-import type {CanvasColumn, GradePart, Matter, ReportContext} from './report-maker';
+import type {CanvasColumn, GradePart, ReportContext} from './report-maker';
 import {EXCUSED, numberInCell, partInWords, toItem} from './upload';
 import type {Cell} from './upload';
 
@@ -17,13 +18,13 @@ export interface FilledColumn {
   readonly column: CanvasColumn;
   readonly cells: readonly Cell[];
   /** These cells have a lower mark than the kit's, and Canvas marks their work LATE. */
-  readonly lowered: readonly MatterItem[];
+  readonly lowered: readonly Subject[];
 }
 
 interface Doubt {
   readonly what: string;
-  readonly items: readonly MatterItem[];
-  readonly words: CountedWords;
+  readonly items: readonly Subject[];
+  readonly kind: ItemKind;
   readonly remedy: string;
   /** The condition under which staff may confirm it. */
   readonly ifHarmless: string;
@@ -34,18 +35,18 @@ const INDIVIDUAL_BOX = '"Assign Grades to Each Student Individually"';
 export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext): void {
   const {column} = filled;
   const {canvas, canvasWork} = context;
-  const forLab = (kind: string, doubt: Doubt): readonly Matter[] => {
+  const forLab = (kind: string, doubt: Doubt): readonly Item[] => {
     // Only a course can confirm a doubt.
-    if (canvas?.isForTerm !== true || canvasWork === undefined) return toMatters(doubt);
+    if (canvas?.isForTerm !== true || canvasWork === undefined) return toItems(doubt);
     const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
     const former = [[kind, [], undefined, [partInWords(column)]], [kind, partInWords(column)]];
     const identity = {kind, lab: column.lab, facts: [column.extra ?? column.column], former};
-    return toMatters({...doubt, remedy})
-      .flatMap(matter => confirmableMatter(matter, canvasWork.findOpen(identity)));
+    return toItems({...doubt, remedy})
+      .flatMap(item => confirmableItem(item, canvasWork.findOpen(identity)));
   };
   const warn = (kind: string, doubt: Doubt): void => {
     for (const {text, ...gist} of forLab(kind, doubt)) {
-      (context.warn ?? context.tell)(text, {...gist, kind});
+      (context.warn ?? context.tell)(text, {...gist, file: 'canvas.csv', confirmsAs: kind});
     }
   };
   warn('graded individually', findUnequalPartners(filled, context));
@@ -67,10 +68,10 @@ export function mayBeLatePolicy(
     context.canvasWork?.isMarkedLate(grade!, part.lab) === true;
 }
 
-function toMatters({what, items, words, remedy}: Doubt): readonly Matter[] {
+function toItems({what, items, kind, remedy}: Doubt): readonly Item[] {
   if (items.length === 0) return [];
   const names = listed([...new Set(items.map(({shown}) => shown!))]);
-  return [{text: `canvas.csv: ${what}: ${names}`, remedy, ...summarizeItems(items, words)}];
+  return [{text: `canvas.csv: ${what}: ${names}`, remedy, ...summarizeSubjects(items, kind)}];
 }
 
 /** Students hand nothing in to the assignments for an exam or for the total of a term. */
@@ -109,7 +110,7 @@ function findUnequalPartners({column, cells}: FilledColumn, context: ReportConte
     what: `partners have different points in ${partInWords(column)}. Unless the box ` +
       `${INDIVIDUAL_BOX} is ticked, Canvas gives a whole group the points of its last row`,
     items,
-    words: ['student may get a partner\'s points', 'students may get a partner\'s points'],
+    kind: 'group-box',
     remedy: 'Tick that box in the assignment before you upload',
     ifHarmless: 'If it is ticked, or the assignment has no groups in Canvas',
   };
@@ -120,8 +121,7 @@ function describeLowered({column, lowered}: FilledColumn): Doubt {
     what: `replaces lower marks of LATE students in ${partInWords(column)}. These may come from ` +
       'Canvas\'s own late policy, which would take its penalty off again after the upload',
     items: lowered,
-    words: ['lower mark may be from Canvas\'s late policy',
-      'lower marks may be from Canvas\'s late policy'],
+    kind: 'foreign-mark',
     remedy: 'Use the late policy of Canvas or of the kit, and not both',
     ifHarmless: 'If Canvas\'s policy explains these marks',
   };

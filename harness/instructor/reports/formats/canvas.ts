@@ -15,8 +15,10 @@ import type {Grade, Student} from '../../model/grade';
 import {isNameWithin} from '../../model/name-keys';
 import {worthOf} from '../../model/policy';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
+import {ALL_LABS} from '../items/item';
+import type {FileItem} from '../items/item';
+import {listShown, summarizeSubjects} from '../items/make';
 import {isUnmatched} from '../senders';
-import {IN_TEXT, listShown, summarizeItems} from '../matters';
 import {fillColumn} from './canvas-column';
 import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
@@ -26,9 +28,7 @@ import {
 } from './match-students';
 import type {Matched, StudentRow} from './match-students';
 import {UnusableFile} from './report-maker';
-import type {
-  CanvasColumn, CanvasGradebook, MatterGist, ReportContext, ReportMaker,
-} from './report-maker';
+import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
 import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
 
 const WHAT = 'the Canvas gradebook';
@@ -42,12 +42,12 @@ const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Sco
 /** Canvas adds "(scores hidden from instructors)" to this note, in the user's language. */
 const HIDDEN_NOTE = /^Manual Posting\s*\S/i;
 
-const UNCOUNTED_COLUMN: MatterGist = {
-  kind: 'column without points',
-  headline: '1 column in Canvas gets no points',
+const UNCOUNTED_COLUMN: FileItem = {
+  kind: 'no-column', labs: ALL_LABS, about: [], file: 'canvas.csv',
+  confirmsAs: 'column without points',
   remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
 };
-const UPLOAD = {file: 'canvas.csv', importer: {canExcuse: true, canClear: true}};
+const UPLOAD = {file: 'canvas.csv', importer: {canExcuse: true, canClear: true}} as const;
 
 export const canvas: ReportMaker = {
   name: 'canvas',
@@ -117,9 +117,8 @@ function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
   if (words === undefined) return;
   const text = `Canvas ignores "${column.title}" in an import, because its title contains ` +
     `"${words}". Rename the assignment, and export the gradebook again`;
-  const headline = '1 column would be ignored by Canvas';
-  const doubt = {kind: 'ignored column', facts: [column.title]};
-  upload.warn(text, {...doubt, headline, remedy: IN_TEXT, ...labsOfPart(column)});
+  const doubt = {confirmsAs: 'ignored column', facts: [column.title]};
+  upload.warn(text, {...doubt, kind: 'no-column', about: [], ...labsOfPart(column)});
 }
 
 function tellWhoIsLeftOut(matched: Matched, upload: Upload, tell: ReportContext['tell']): void {
@@ -131,13 +130,14 @@ function tellWhoIsLeftOut(matched: Matched, upload: Upload, tell: ReportContext[
 /** A term's total is out of fewer points until its last lab is graded, and that is no matter. */
 function gistOfScale(
   grades: readonly Grade[], column: CanvasColumn, {policy}: ReportContext,
-): MatterGist | undefined {
+): Omit<FileItem, 'file'> | undefined {
   const isPartial = isTotal(column) && allLabs().some(lab =>
     worthOf(policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
   if (isPartial) return undefined;
   const remedy = 'Correct the maximum in Canvas, and export the gradebook again';
-  const headline = '1 column has another maximum in Canvas';
-  return {kind: 'maximum in Canvas', headline, remedy, ...labsOfPart(column)};
+  return {
+    kind: 'other-scale', confirmsAs: 'maximum in Canvas', about: [], remedy, ...labsOfPart(column),
+  };
 }
 
 /** Canvas places a row by its ids, so they go back without the changes of a spreadsheet. */
@@ -180,7 +180,7 @@ function tellLoneMembers(
     if (!isGroup) return [];
     const open = canvasWork?.findOpen({kind: 'group', facts: [submission]}, grades.get(row));
     if (canvasWork !== undefined && open === undefined) return [];
-    return {submission, shown: `${submission} (${shown})`, ...canConfirm && open};
+    return {submission, shown: `${submission} (${shown})`, labs: ALL_LABS, ...canConfirm && open};
   });
   if (groups.length === 0) return;
   const names = listed(listShown(groups));
@@ -188,8 +188,8 @@ function tellLoneMembers(
   tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
     `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +
     `with a line for each member: file, ${key}${advice}`,
-  {...summarizeItems(groups, ['group may lack members', 'groups may lack members']),
-    kind: 'groups', remedy: IN_TEXT});
+  {...summarizeSubjects(groups, 'team-differs'),
+    confirmsAs: 'groups', file: 'canvas.csv'});
 }
 
 /** A single file is named 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */

@@ -16,12 +16,13 @@ import {ClassRows} from '../anonymous-view';
 import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
-import {summarizeItems} from '../matters';
-import type {CountedWords} from '../matters';
+import {ALL_LABS} from '../items/item';
+import type {FileItem} from '../items/item';
+import {summarizeSubjects} from '../items/make';
 import {findSharedPart, listPersonalParts} from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
-import type {GroupUpload, MatterGist, ReportContext} from './report-maker';
+import type {GroupUpload, ReportContext} from './report-maker';
 import {makerInTurn, wholeOf} from './report-maker';
 import {summarizeSharedPart, summaryOf} from './summary';
 import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
@@ -33,12 +34,6 @@ export const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
-const NO_PAGE: CountedWords =
-  ['student gets no page from feedback.zip', 'students get no page from feedback.zip'];
-const ONLY_SHARED: CountedWords = [
-  'student has a personal part that feedback.zip lacks',
-  'students have a personal part that feedback.zip lacks',
-];
 
 /** Both are made only on demand. */
 interface Feedback {
@@ -151,7 +146,7 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellMatter(context, why, some, {kind: 'no page', words: NO_PAGE, remedy: listPages(some, all)});
+    tellItem(context, why, some, {confirmsAs: 'no page', remedy: listPages(some, all)});
   tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
     'feedback/', without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
@@ -165,8 +160,8 @@ export function chooseAnswered(
     context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
       'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
   }
-  for (const {text, ...gist} of context.partnerMatters ?? []) {
-    context.tell(text, {...gist, kind: 'partners'});
+  for (const {text, ...gist} of context.partnerItems ?? []) {
+    context.tell(text, {...gist, file: 'feedback.zip', confirmsAs: 'partners'});
   }
   tellPersonalParts(answers, all, context);
   return answers;
@@ -176,14 +171,14 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
   return new Set(uploads.flatMap(({members}) => members));
 }
 
-function tellMatter(
+function tellItem(
   context: ReportContext, why: string, grades: readonly Grade[],
-  {words, kind, ...rest}: MatterGist & {readonly words: CountedWords},
+  rest: Pick<FileItem, 'confirmsAs' | 'remedy' | 'facts'>,
 ): void {
   if (grades.length === 0) return;
-  const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
+  const gist = summarizeSubjects(grades.map(({submission}) => ({submission, labs: ALL_LABS})), 'no-page');
   const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, kind, isHarmless: true});
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, file: 'feedback.zip'});
 }
 
 /** Names the files to send. */
@@ -202,7 +197,7 @@ function tellMissing(
   const waiting = grades.filter(hasLab);
   const remedy = 'Send them their page, or grade a download that includes them. ' +
     listPages(waiting, all);
-  tellMatter(context, why, waiting, {kind: 'not in the download', words: NO_PAGE, remedy});
+  tellItem(context, why, waiting, {confirmsAs: 'not in the download', remedy});
   // Any student may be the author of an anonymous upload.
   const rows = new ClassRows(all);
   if (context.uploadLabs?.some(lab => rows.hidesNames(lab))) return;
@@ -227,9 +222,8 @@ function tellPersonalParts(
   const members = parts.map(({member}) => member);
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
-  tellMatter(context, why, [...new Set(members)], {
-    kind: 'personal part',
-    words: ONLY_SHARED,
+  tellItem(context, why, [...new Set(members)], {
+    confirmsAs: 'personal part',
     remedy: listPages(members, all),
     facts: parts.map(({facts}) => facts),
   });

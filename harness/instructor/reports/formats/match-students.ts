@@ -16,11 +16,12 @@ import type {Grade, Student} from '../../model/grade';
 import {haveNoNameInCommon, plainKey} from '../../model/name-keys';
 import {oneLine} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
-import {IN_TEXT, summarizeItems} from '../matters';
-import type {MatterItem} from '../matters';
 import {isAddress} from '../../people/identity-keys';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
+import {ALL_LABS} from '../items/item';
+import type {Subject, UploadFile} from '../items/item';
+import {summarizeSubjects} from '../items/make';
 import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
@@ -48,7 +49,7 @@ export interface Matched<One extends HandedIn = Grade> {
   readonly unmatched: readonly string[];
   readonly withoutGrade: readonly StudentRow[];
   /** These submissions got a row that has another id or e-mail than their students. */
-  readonly doubtful?: readonly MatterItem[];
+  readonly doubtful?: readonly Subject[];
 }
 
 /** One student, with a grade that may be a whole group's. */
@@ -106,7 +107,7 @@ function hasNews(member: Member): boolean {
 /** A gradebook may use other ids than the course. They count only if some student's id agrees. */
 function findDoubtfulRows(
   matched: ReadonlyMap<number, Member>, rows: readonly StudentRow[],
-): readonly MatterItem[] {
+): readonly Subject[] {
   const pairs = rows.flatMap(row => {
     const {grade, student} = matched.get(row.row) ?? {};
     return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, student!)};
@@ -114,7 +115,8 @@ function findDoubtfulRows(
   const kinds = (['id', 'email'] as const).filter(kind => pairs.some(({agrees}) => agrees[kind]));
   return pairs
     .filter(({agrees}) => !agrees.id && !agrees.email && kinds.some(kind => agrees[kind] === false))
-    .map(({row, grade: {submission}}) => ({submission, shown: `${submission} as ${row.shown}`}));
+    .map(({row, grade: {submission}}) => ({submission, shown: `${submission} as ${row.shown}`,
+      labs: ALL_LABS}));
 }
 
 /** A result is undefined if one side has no such key. */
@@ -245,23 +247,23 @@ const TOLD_MOST = 20;
 
 /** Lines for the instructor: nobody is left out silently. */
 export function tellUnmatched(
-  {unmatched, withoutGrade, doubtful = []}: Matched, where: string, tell: ReportContext['tell'],
+  {unmatched, withoutGrade, doubtful = []}: Matched, where: UploadFile,
+  tell: ReportContext['tell'],
 ): void {
   if (unmatched.length > 0) {
     // A member of a group is shown behind the submission's name.
-    const items = unmatched.map(shown => ({shown, submission: shown.replace(/ \([^()]*\)$/, '')}));
-    const gist = summarizeItems(items,
-      [`submission has no row in ${where}`, `submissions have no row in ${where}`]);
+    const items = unmatched.map(shown => ({shown, submission: shown.replace(/ \([^()]*\)$/, ''),
+      labs: ALL_LABS}));
+    const gist = summarizeSubjects(items, 'no-row');
     const remedy = 'Correct the class list or the platform\'s list, and export that again';
     tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
-      listed(unmatched), {...gist, kind: `no row in ${where}`, remedy});
+      listed(unmatched), {...gist, file: where, confirmsAs: `no row in ${where}`, remedy});
   }
   if (doubtful.length > 0) {
-    const gist = summarizeItems(doubtful,
-      [`row of ${where} may be a namesake's`, `rows of ${where} may be namesakes'`]);
+    const gist = summarizeSubjects(doubtful, 'no-row');
     tell(`${where}: these points went into a row with another id or e-mail, which may be a ` +
       `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`,
-    {...gist, kind: `namesake in ${where}`, remedy: IN_TEXT});
+    {...gist, file: where, confirmsAs: `namesake in ${where}`});
   }
   if (withoutGrade.length > 0) {
     tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +

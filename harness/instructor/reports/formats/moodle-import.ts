@@ -20,7 +20,8 @@ import {plainCell} from '../../model/plain-text';
 import {worthOf} from '../../model/policy';
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {ClassRows, isAnonymous} from '../anonymous-view';
-import {IN_TEXT, summarizeItems} from '../matters';
+import {ALL_LABS} from '../items/item';
+import {summarizeSubjects} from '../items/make';
 import {listImportKeys} from '../report-memory';
 import {decideCell} from './cells';
 import type {Decision} from './cells';
@@ -28,10 +29,8 @@ import {labsOf} from './grades-csv';
 import {listed, membersOf, mostOf, surePoints, tellDoubts, tellHeld} from './match-students';
 import type {GradePart, ReportContext} from './report-maker';
 import {listCountingLabs} from './totals-csv';
-import {labsOfPart, LEAVES_MARKS, MARKS_STAY, partInWords} from './upload';
+import {labsOfPart, LEAVES_MARKS, partInWords} from './upload';
 
-export const ABOVE_MAXIMUM =
-  ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
 
 const IMPORTER = {canExcuse: false, canClear: true};
 
@@ -60,11 +59,11 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
     ? `Grade the download again, and give ${GIVE_WORKSHEET}${roster}`
     : 'Give the e-mails in the class list or in a roster (--roster)';
   if (unknown.length > 0) {
-    const gist = summarizeItems(unknown.map(({submission}) => ({submission})),
-      ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']);
+    const gist = summarizeSubjects(unknown.map(({submission}) => ({submission, labs: ALL_LABS})),
+      'no-row');
     tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
       'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)), {...gist, kind: 'no e-mail', remedy});
+      listed(unknown.map(({submission}) => submission)), {...gist, file: 'moodle.csv', confirmsAs: 'no e-mail', remedy});
   }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
@@ -79,11 +78,11 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
     .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
   if (lost!.length > 0) {
-    const gist = summarizeItems(lost!.map(({grade: {submission}}) => ({submission})),
-      ['student is missing from moodle.csv', 'students are missing from moodle.csv']);
+    const gist = summarizeSubjects(lost!.map(({grade: {submission}}) => ({submission, labs: ALL_LABS})),
+      'no-row');
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
       `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`,
-    {...gist, kind: 'left out of moodle.csv', remedy});
+    {...gist, file: 'moodle.csv', confirmsAs: 'left out of moodle.csv', remedy});
   }
   rememberRows({imported, rows: sure!}, grades, context);
   const parts =
@@ -108,10 +107,10 @@ function rememberRows(
   for (const row of rows) memory?.noteImported(row);
   const isInClass = matchAnyOf(grades.flatMap(membersOf).filter(isKnown));
   const left = imported.filter(student => !isInClass(student)).map(({email, id}) =>
-    ({shown: `any uploaded mark of ${email ?? id}`, facts: [email ?? id]}));
+    ({shown: `any uploaded mark of ${email ?? id}`, facts: [email ?? id], labs: ALL_LABS}));
   if (left.length === 0) return;
   tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left.map(({shown}) => shown))}`, {
-    ...summarizeItems(left, MARKS_STAY), kind: 'marks stay', isHarmless: true,
+    ...summarizeSubjects(left, 'marks-stay'), file: 'moodle.csv', confirmsAs: 'marks stay', isHarmless: true,
     remedy: 'They are no longer in the class. If their marks should go, clear them in Moodle',
   });
 }
@@ -176,7 +175,7 @@ function importTable(
     const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
       'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
       names;
-    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), kind: 'too high', remedy: IN_TEXT});
+    warn(text, {...summarizeSubjects(tooHigh, 'above-maximum'), file: 'moodle.csv', confirmsAs: 'too high'});
   }
   for (const part of parts) memory?.noteColumn(keyOfPart(part));
   return stringify([

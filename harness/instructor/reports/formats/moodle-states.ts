@@ -4,13 +4,12 @@
  * Promises: a reopened row gets points only once staff have confirmed them for that attempt.
  * Read next: moodle.ts; commands/course-confirm.ts.
  */
-import {countOf} from '../../../report/markup';
 import type {Table} from '../../inputs/lists/table';
 import {saysReopened} from '../../journal/worksheets';
 import {oneLine} from '../../model/plain-text';
 import {HOW_TO_CONFIRM} from '../../points/confirmations';
-import {listShown, summarizeItems} from '../matters';
-import type {MatterItem} from '../matters';
+import type {Subject} from '../items/item';
+import {listShown, summarizeSubjects} from '../items/make';
 import {readStatus} from './moodle-status';
 import {readSubmissionTimes} from './moodle-times';
 import type {GradePart, ReportContext} from './report-maker';
@@ -21,7 +20,7 @@ export const REOPENED_ROW = 'points for a reopened attempt';
 
 /** A grade in such a row goes to the new, empty attempt, and may make Moodle open another. */
 export class ReopenedRows {
-  private readonly items: MatterItem[] = [];
+  private readonly items: Subject[] = [];
   /** The time in a reopened row is that of the reopening, so it tells the attempts apart. */
   private readonly times: readonly string[];
 
@@ -50,8 +49,8 @@ export class ReopenedRows {
       ? 'enter them in Moodle' : `run ${HOW_TO_CONFIRM} with the codes of those to send, ${again}`;
     upload.warn('leaves out these points, because a grade would use up a reopened attempt: ' +
       listShown(items).join('; '), {
-      ...summarizeItems(items, ['reopened row is left out', 'reopened rows are left out']),
-      kind: REOPENED_ROW,
+      ...summarizeSubjects(items, 'cell-refused'),
+      confirmsAs: REOPENED_ROW,
       // The file is right for everybody else, and the advice to upload counts these rows.
       isHarmless: true,
       remedy: 'If Moodle has these points already, or you expect new work, upload without them. ' +
@@ -69,8 +68,9 @@ export function warnOfWorkflow(
   if (column < 0 || hidden.length === 0) return;
   upload.warn('this assignment uses marking workflow, so students see no grade or feedback until ' +
     'you release them in Moodle', {
-    kind: 'marking workflow',
-    headline: `${countOf(hidden.length, 'grade')} must be released in Moodle`,
+    confirmsAs: 'marking workflow',
+    kind: 'workflow',
+    about: [],
     remedy: 'After the upload, select the students, and change their marking state to "Released"',
     isHarmless: true,
     ...labsOfPart(part),

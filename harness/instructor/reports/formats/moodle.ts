@@ -9,14 +9,14 @@ import type {Table} from '../../inputs/lists/table';
 import {titleKey} from '../../inputs/lists/titles';
 import type {Grade} from '../../model/grade';
 import {ClassRows} from '../anonymous-view';
+import type {Subject} from '../items/item';
 import {isUnmatched} from '../senders';
-import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, mostOf, tellDoubts, tellExcused, tellKept, tellUnmatched,
   whyUncounted,
 } from './match-students';
-import {ABOVE_MAXIMUM, importFile} from './moodle-import';
+import {importFile} from './moodle-import';
 import {hidesNames, moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {ReopenedRows, warnOfWorkflow} from './moodle-states';
 import {addGradingOffsets, GRADED_AT} from './moodle-times';
@@ -31,11 +31,11 @@ const KEPT_TITLES = [
   GRADED_AT,
 ];
 /** Moodle skips an empty cell. */
-const UPLOAD = {file: 'moodle-worksheet.csv', importer: {canExcuse: false, canClear: false}};
+const UPLOAD =
+  {file: 'moodle-worksheet.csv', importer: {canExcuse: false, canClear: false}} as const;
 
 const CANNOT_CLEAR = 'A worksheet cannot clear a grade. To keep one, adjust the points. ' +
   'Otherwise clear it in Moodle';
-const LOCKED = ['grade is locked in Moodle', 'grades are locked in Moodle'] as const;
 
 export const moodle: ReportMaker = {
   name: 'moodle',
@@ -94,8 +94,8 @@ function filledIn(
 interface Filled {
   /** Each row that got points has Moodle's maximum here, as the worksheet writes it. */
   readonly maximumByRow: ReadonlyMap<number, string>;
-  readonly locked: readonly MatterItem[];
-  readonly skipped: readonly MatterItem[];
+  readonly locked: readonly Subject[];
+  readonly skipped: readonly Subject[];
 }
 
 function fillCells(
@@ -103,8 +103,8 @@ function fillCells(
 ): Filled {
   const {most, changeable} = columnsOf(table);
   const maximumByRow = new Map<number, string>();
-  const locked: MatterItem[] = [];
-  const skipped: MatterItem[] = [];
+  const locked: Subject[] = [];
+  const skipped: Subject[] = [];
   for (const cell of cells) {
     if (cell.decision.kind !== 'points') continue;
     const {student, decision: {points}} = cell;
@@ -140,13 +140,13 @@ function raiseRefusals(
   upload: Upload, {locked, skipped}: Pick<Filled, 'locked' | 'skipped'>, again: string,
 ): void {
   upload.raise('Moodle lets nobody change the grade of', locked, {
-    kind: 'locked in Moodle',
-    words: LOCKED,
+    kind: 'cell-refused',
+    confirmsAs: 'locked in Moodle',
     remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
   });
   upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
-    kind: 'skipped by Moodle',
-    words: ABOVE_MAXIMUM,
+    kind: 'above-maximum',
+    confirmsAs: 'skipped by Moodle',
     remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
   });
 }
@@ -169,8 +169,9 @@ function warnOfScale(
   upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale, again: string,
 ): void {
   const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${again}`;
-  const headline = '1 assignment has another scale in Moodle';
-  const gist = {kind: 'scale in Moodle', headline, remedy, ...labsOfPart(part)};
+  const gist = {
+    kind: 'other-scale', confirmsAs: 'scale in Moodle', about: [], remedy, ...labsOfPart(part),
+  } as const;
   if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
   for (const shown of otherScale) {
     upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`,

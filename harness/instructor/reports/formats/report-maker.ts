@@ -11,12 +11,12 @@ import type {ExtraKind} from '../../model/extras';
 import type {Grade, LabGrade, Student} from '../../model/grade';
 import type {Policy} from '../../model/policy';
 import type {Standing} from '../../people/standings';
-import type {Confirmable, Doubt} from '../../points/confirmations';
+import type {Doubt} from '../../points/confirmations';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
 import type {Flag} from '../html/flags';
-import type {MatterItem} from '../matters';
+import type {FileItem, Item, Subject} from '../items/item';
 import type {UsedItem} from '../rubric-use';
 
 export interface ReportContext {
@@ -40,7 +40,7 @@ export interface ReportContext {
   /** The other uploads of those downloads, each of which belongs to more than one grade. */
   readonly groupUploads?: readonly GroupUpload[];
   /** These are about teams whose page may reach only the member who uploaded. */
-  readonly partnerMatters?: readonly Matter[];
+  readonly partnerItems?: readonly Item[];
   readonly canvasWork?: CanvasWork;
   readonly rubric?: readonly UsedItem[];
   /** Questions to ask in person, by submission, if the instructor wants them. */
@@ -49,7 +49,7 @@ export interface ReportContext {
   /** Results without a course keep the submitted files themselves. */
   readonly readFiles?: ReportedCourse['readFiles'] | undefined;
   /** These need a look in the course as a whole. */
-  readonly matters?: readonly Matter[] | undefined;
+  readonly items?: readonly Item[] | undefined;
   /** The labs of the newest grading. */
   readonly latestLabs?: readonly number[];
   /** These students have no row yet, and are only counted. */
@@ -61,7 +61,7 @@ export interface ReportContext {
   /** Returns the flags that staff have not settled. */
   findFlags?(grade: Grade): readonly Flag[];
   /** Gives an item its code, and returns no item once staff have confirmed it. */
-  unlessConfirmed?(item: MatterItem, doubt: Doubt): readonly MatterItem[];
+  unlessConfirmed?(item: Subject, doubt: Doubt): readonly Subject[];
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
   /** Returns a report that this run has already written, which spares making it twice. */
@@ -73,9 +73,9 @@ export interface ReportContext {
    *
    * @param gist is given if staff should settle the line, which makes it a matter of the course.
    */
-  tell(line: string, gist?: MatterGist): void;
+  tell(line: string, gist?: FileItem): void;
   /** Gets the lines that must be read before an upload. The default is `tell`. */
-  warn?(line: string, gist?: MatterGist): void;
+  warn?(line: string, gist?: FileItem): void;
   readonly memory?: GivenMarks;
 }
 
@@ -115,55 +115,13 @@ export interface GivenMarks {
   isForgotten(student: Student): boolean;
 }
 
-/** Something that staff should settle. No command advises an upload that it can change. */
-export interface Matter {
-  /** The matter as every command prints it. */
-  readonly text: string;
-  /**
-   * A sentence on what to do, which follows the text in lists. It is IN_TEXT if the text says that.
-   * Every matter needs one, because the manual does not list the matters.
-   */
-  readonly remedy: string | undefined;
-  /** The same in a few words, for the class page: '12 students have no mark for Code review'. */
-  readonly headline?: string;
-  /** The labs that it concerns. The default is all. */
-  readonly labs?: readonly number[];
-  /** The class page links to these submissions. Each inner list is one line, such as a pair. */
-  readonly submissions?: readonly (readonly string[])[];
-  /** A page that tells more, as a path below results/report/. */
-  readonly page?: string;
-  /** It cannot change a grade, so it does not stand in the way of an upload. */
-  readonly isHarmless?: true;
-  /** Every command that changes a course prints its text, and does not only count it. */
-  readonly isRepeated?: true;
-  /** No student wrote a word of its text, so pages show it for anonymous submissions too. */
-  readonly quotesNobody?: true;
-  /** In a matter of a file for upload: what a confirmation stores as its kind. */
-  readonly kind?: string;
-  /** Such a confirmation ends when these change, or the matter's labs or students do. */
-  readonly facts?: readonly unknown[];
-  /** Staff can confirm the whole matter with this code. */
-  readonly code?: string;
-  /** `course confirm` records these for that code. */
-  readonly confirms?: Confirmable['confirms'];
-  /** Staff can confirm these items one by one. */
-  readonly codedItems?: readonly CodedItem[];
-}
-
-export interface CodedItem extends Confirmable {
-  readonly submission: string | undefined;
-  readonly labs?: readonly number[] | undefined;
-}
-
-export type MatterGist = Omit<Matter, 'text'> & Required<Pick<Matter, 'kind'>>;
-
 export type AskedUploads =
   Pick<ReportContext, 'moodle' | 'uploadLabs' | 'labsRequest' | 'keepsWorksheet'>;
 
 export interface ReportedCourse {
   readonly name: string;
   /** @param writing is given if the reports are about to be written. */
-  findMatters(grades: ClassGrades, writing?: AskedUploads): readonly Matter[];
+  findItems(grades: ClassGrades, writing?: AskedUploads): readonly Item[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
 }

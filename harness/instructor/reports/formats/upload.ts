@@ -9,17 +9,18 @@
  */
 import type {Table} from '../../inputs/lists/table';
 import type {Grade} from '../../model/grade';
-import {summarizeItems} from '../matters';
-import type {CountedWords, MatterItem} from '../matters';
+import {ALL_LABS} from '../items/item';
+import type {FileItem, Subject, UploadFile} from '../items/item';
+import type {ItemKind} from '../items/kinds';
+import {summarizeSubjects} from '../items/make';
 import {decideCell, waitsInCell} from './cells';
 import type {Decision, Importer, KnownCell} from './cells';
 import {listed} from './match-students';
 import type {Matched, StudentRow} from './match-students';
-import type {GradePart, MarkOwner, MatterGist, ReportContext} from './report-maker';
+import type {GradePart, MarkOwner, ReportContext} from './report-maker';
 
 export const EXCUSED = 'EX';
 export const LEAVES_MARKS = 'leaves marks on the platform that totals.csv does not have';
-export const MARKS_STAY = ['mark stays on the platform', 'marks stay on the platform'] as const;
 
 export function partInWords({lab, extra, column}: GradePart): string {
   return lab === undefined ? extra ?? column ?? 'total' : `lab ${lab}`;
@@ -30,13 +31,13 @@ export function numberInCell(text: string): number {
   return text === '' ? NaN : Number(text.replace(',', '.'));
 }
 
-export function labsOfPart({lab}: GradePart): Pick<MatterGist, 'labs'> {
-  return lab === undefined ? {} : {labs: [lab]};
+export function labsOfPart({lab}: GradePart): Pick<FileItem, 'labs'> {
+  return {labs: lab === undefined ? ALL_LABS : [lab]};
 }
 
 interface Raised {
-  readonly kind: string;
-  readonly words: CountedWords;
+  readonly confirmsAs: string;
+  readonly kind: ItemKind;
   readonly remedy: string;
 }
 
@@ -53,13 +54,13 @@ export interface Cell {
 }
 
 interface UploadForm {
-  readonly file: string;
+  readonly file: UploadFile;
   readonly importer: Importer;
   /** This column tells when a row was last graded, if the export has one. */
   readonly gradedAtColumn?: number;
 }
 
-export function toItem({student, grade, part, mark, decision}: Cell, shown: string): MatterItem {
+export function toItem({student, grade, part, mark, decision}: Cell, shown: string): Subject {
   const points = decision.kind === 'points' ? decision.points : undefined;
   const facts = [student.number, part.lab ?? part.extra ?? part.column, mark, points];
   return {shown, submission: grade?.submission, ...labsOfPart(part), facts};
@@ -68,7 +69,7 @@ export function toItem({student, grade, part, mark, decision}: Cell, shown: stri
 export class Upload {
   private readonly partsByColumn = new Map<number, GradePart>();
   private readonly filled = new Map<StudentRow, Set<number>>();
-  private readonly replaced: MatterItem[] = [];
+  private readonly replaced: Subject[] = [];
   /** These wait for a hand-in time, and the platform may have the kit's earlier mark in them. */
   private readonly waiting: CellPlace[] = [];
 
@@ -117,11 +118,12 @@ export class Upload {
       grade === undefined && this.context.memory?.isForgotten(student.student) === true;
     const items = cells.filter(cell => !isForgotten(cell)).map(cell => toItem(cell,
       `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
-    this.raise(LEAVES_MARKS, items, {kind: 'marks stay', words: MARKS_STAY, remedy});
+    this.raise(LEAVES_MARKS, items, {kind: 'marks-stay', confirmsAs: 'marks stay', remedy});
   }
 
-  warn(line: string, gist?: MatterGist): void {
-    (this.context.warn ?? this.context.tell)(`${this.form.file}: ${line}`, gist);
+  warn(line: string, gist?: Omit<FileItem, 'file'>): void {
+    const {file} = this.form;
+    (this.context.warn ?? this.context.tell)(`${file}: ${line}`, gist && {...gist, file});
   }
 
   warnOf(what: string, items: readonly string[]): void {
@@ -129,10 +131,10 @@ export class Upload {
   }
 
   /** Warns of something that staff should settle. */
-  raise(what: string, items: readonly MatterItem[], {kind, words, remedy}: Raised): void {
+  raise(what: string, items: readonly Subject[], {kind, ...rest}: Raised): void {
     if (items.length === 0) return;
     const names = items.map(({shown, submission = ''}) => shown ?? submission);
-    this.warn(`${what}: ${listed(names)}`, {...summarizeItems(items, words), kind, remedy});
+    this.warn(`${what}: ${listed(names)}`, {...summarizeSubjects(items, kind), ...rest});
   }
 
   /** @param titles of the columns that the platform needs in order to place a row. */
@@ -143,9 +145,8 @@ export class Upload {
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
       'before you upload', this.replaced, {
-      kind: 'replaced marks',
-      words: ['mark in the gradebook would be replaced',
-        'marks in the gradebook would be replaced'],
+      kind: 'foreign-mark',
+      confirmsAs: 'replaced marks',
       remedy: 'Otherwise upload, and export the gradebook again',
     });
     this.warnOf('has no points for these, and repeats the export in their cells. If ' +

@@ -12,8 +12,9 @@ import {DEFAULT_POLICY, worthOf} from '../../model/policy';
 import type {Policy} from '../../model/policy';
 import {listTutorGroupsOf} from '../../people/listed-sections';
 import type {StaffGrade} from '../anonymous-grade';
-import {ClassRows, flagsForStaff, matterForStaff} from '../anonymous-view';
-import type {Matter, ReportContext} from '../formats/report-maker';
+import {ClassRows, flagsForStaff, itemForStaff} from '../anonymous-view';
+import type {ReportContext} from '../formats/report-maker';
+import type {Item} from '../items/item';
 import type {Progress} from './class/progress-part';
 import {fileNamesOf} from './file-names';
 import type {Flag} from './flags';
@@ -48,7 +49,7 @@ export interface ViewedLab extends Pick<LabGrade, 'lab' | 'name' | 'title' | 'po
 export interface ClassView {
   readonly courseName: string | undefined;
   readonly kit: string;
-  readonly matters: readonly Matter[];
+  readonly items: readonly Item[];
   readonly rubric?: ReportContext['rubric'];
   /** The page opens on these labs. */
   readonly latestLabs: readonly number[];
@@ -70,7 +71,7 @@ export function viewOf(
   grades: readonly Grade[],
   context: Pick<ReportContext, 'kit'> & Partial<ReportContext>,
 ): ClassView {
-  const {kit, policy, course, matters = [], latestLabs = [], unreached = []} = context;
+  const {kit, policy, course, items = [], latestLabs = [], unreached = []} = context;
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const rows = new ClassRows([...grades, ...unreached]);
   const distinctions = distinguishNamesakes([...grades, ...unreached]);
@@ -98,7 +99,7 @@ export function viewOf(
   });
   return {
     courseName: course?.name, kit, entries, rows, rubric: context.rubric,
-    matters: matters.map(matter => matterForStaff(matter, grades)),
+    items: items.map(item => itemForStaff(item, grades)),
     latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
       const due = policy?.labs[lab.lab]?.due;

@@ -37,7 +37,7 @@ function listValues({facts, snippet}: FailureCard): Content {
   return html`<div class="evidence">${factList(rows)}${calls}</div>`;
 }
 
-export function whyItMatters({why}: FailureCard): Content {
+export function whyItItems({why}: FailureCard): Content {
   if (why === undefined) return NOTHING;
   return html`<p>${markedText(brief(why.text, 1000))} <span class="quiet">(${
     brief(why.source, 100)})</span></p>`;

@@ -10,8 +10,8 @@ import type {ClassGrades} from '../../points/class-grades';
 import type {Confirmable} from '../../points/confirmations';
 import {findMarkedLabs, findRefusalTime} from '../../points/marked-by-hand';
 import {notLoaded} from '../../points/not-loaded';
+import {unlessConfirmed} from '../items/make';
 import {describeRefusals, labState} from '../lab-states';
-import {unlessConfirmed} from '../matters';
 import {pastedPlaces} from '../pasted-code';
 import {countOf} from './markup';
 

@@ -9,9 +9,10 @@
 import {computedOnce} from '../../../system/computed-once';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
-import {gradeForStaff, isAnonymous, matterForStaff} from '../anonymous-view';
+import {gradeForStaff, isAnonymous, itemForStaff} from '../anonymous-view';
 import {makeContent, makerInTurn, wholeOf} from '../formats/report-maker';
-import type {LazyFile, Matter, ReportContext} from '../formats/report-maker';
+import type {LazyFile, ReportContext} from '../formats/report-maker';
+import type {Item} from '../items/item';
 import {rankClassMistakes} from '../mistakes';
 import type {ClassMistake, MadeMistake} from '../mistakes';
 import type {SharedPart} from '../shared-feedback';
@@ -58,10 +59,10 @@ export interface DrawnPage {
  * Returns a function that draws one page of the report, such as 'report/all.html', and no other.
  * The staff read these pages, so an anonymous student's feedback comes from the anonymous view too.
  *
- * @param findMatters is slow, so it is called only for a page of the class.
+ * @param findItems is slow, so it is called only for a page of the class.
  */
 export function pagesOnDemand(
-  grades: readonly Grade[], context: ReportContext, findMatters: () => readonly Matter[],
+  grades: readonly Grade[], context: ReportContext, findItems: () => readonly Item[],
 ): (name: string) => DrawnPage | undefined {
   const view = viewOf(grades, context);
   const setting = pageSetting(context);
@@ -83,8 +84,8 @@ export function pagesOnDemand(
       return {kind: isRun ? 'run' : 'mistake', text: String(makeContent(file))};
     }
     if (!new Map(classFiles(view, ofAllLabs())).has(name)) return undefined;
-    const matters = findMatters().map(matter => matterForStaff(matter, grades));
-    const classPages = new Map(classFiles({...view, matters}, ofAllLabs()));
+    const items = findItems().map(item => itemForStaff(item, grades));
+    const classPages = new Map(classFiles({...view, items}, ofAllLabs()));
     return {kind: 'class', text: classPages.get(name)!()};
   };
 }

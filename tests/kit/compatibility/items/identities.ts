@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {findAllMatters} from '../../../../harness/instructor/commands/course-reports';
+import {findAllItems} from '../../../../harness/instructor/commands/course-reports';
 import {openCourse} from '../../../../harness/instructor/course-folder/course';
 import {currentGrades} from '../../../../harness/instructor/course-folder/course-journal';
 import type {ConfirmedItem} from '../../../../harness/instructor/journal/acts';
@@ -43,7 +43,7 @@ export function listIdentities(folder: string, variant: string): readonly string
 
 function listOpen(folder: string): readonly Confirmable[] {
   const course = openCourse({course: folder});
-  return findAllMatters(course, currentGrades(course))
+  return findAllItems(course, currentGrades(course))
     .flatMap<Partial<Confirmable>>(matter => matter.codedItems ?? [matter])
     .filter((one): one is Confirmable => one.code !== undefined);
 }

@@ -1,10 +1,10 @@
 /** Staff hear of a lab 13 that lacks lab 7, while their policy counts that lab. */
 import {expect} from 'chai';
-import {findResultMatters} from '../../../../harness/instructor/commands/result-matters';
+import {findResultItems} from '../../../../harness/instructor/commands/result-items';
 import type {ScenarioFound} from '../../../../harness/instructor/model/found';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import type {Policy} from '../../../../harness/instructor/model/policy';
-import {listDoubts} from '../../../../harness/instructor/reports/matters';
+import {listDoubts} from '../../../../harness/instructor/reports/items/withholding';
 import {foundLab, foundLine, foundScenario, runBy, standingFrom} from '../run/made-grades';
 
 const ONLY_13: Policy = {...DEFAULT_POLICY, labs: {13: {points: 14}}};
@@ -17,7 +17,7 @@ function listed(
   const lab = foundLab(13, 10, {scenarios: [foundScenario(test)]});
   const grades = standingFrom(
     {...runBy(policy, ['ada']), labs: [13]}, foundLine('ada', [lab], {found: {files}}));
-  return listDoubts(findResultMatters(grades), [13]).map(({text}) => text).join();
+  return listDoubts(findResultItems(grades), [13]).map(({text}) => text).join();
 }
 
 function unwrittenIn(file: string): Partial<ScenarioFound> {

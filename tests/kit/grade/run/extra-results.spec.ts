@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {editedPolicy} from '../../../../harness/instructor/journal/last-policy';
 import {
-  findExtraMatters, refuseLostPoints,
+  findExtraItems, refuseLostPoints,
 } from '../../../../harness/instructor/commands/extra-notes';
 import {readPolicy} from '../../../../harness/instructor/inputs/policy-file';
 import {EXTRAS} from '../../../../harness/instructor/model/extras';
@@ -147,7 +147,7 @@ describe('a file with points of an exam', () => {
   };
   const read = (): Policy => readPolicy(write('policy.json',
     '{"quiz": {"points": 10, "file": "exam/points.csv"}}'), allLabs());
-  const notesBy = (policy: Policy): readonly string[] => findExtraMatters(standingFrom(
+  const notesBy = (policy: Policy): readonly string[] => findExtraItems(standingFrom(
     {...runBy(policy, ['ada']), policyFile: path.join(folder, 'policy.json')},
     foundLine('ada', [foundLab(1)]))).map(({text}) => text);
 

@@ -32,7 +32,7 @@ describe('the last lines of grade', () => {
   it('count the doubts instead of advising an upload', async () => {
     ownReports(out).write('canvas.csv', '');
     const graded = {run: madeRun(['kim']), grades: [madeGrade('kim')]};
-    const doubts = [{text: 'A line matches nobody', remedy: 'Correct it'}];
+    const doubts = [{kind: 'exam-list', labs: 'all', about: [], text: 'A line is wrong'} as const];
     expect(await printedBy(() => sayWhatIsNext(graded, setUpReporting({out}), {doubts})))
       .to.match(/^1 item can still change a grade\. Check the class page .*canvas\.csv\nOpen /m)
       .and.not.include('The gradebook to upload');

@@ -11,7 +11,7 @@ import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {bestRecorded, findExampleRun, isPublicRun, showsMistake} from '../../shown-run';
-import {drawnExample, showFailure, whyItMatters} from '../evidence';
+import {drawnExample, showFailure, whyItItems} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
 import {folded, page} from '../page';
@@ -81,7 +81,7 @@ function findStudentRun(
 function showRun(test: DrawnRun, lab: number): Content {
   const {card, recording, reason = '', title} = test;
   const explanation = html`<p>${markedText(brief(reason, CLAIM_LENGTH_MAX))}</p>${
-    card === undefined ? NOTHING : whyItMatters(card)}`;
+    card === undefined ? NOTHING : whyItItems(card)}`;
   return html`<p class="lead">Lab ${lab}, in the test “${brief(title, 300)}”</p>
 ${showFailure(test, 'large')}
 ${folded('What broke, and why it matters', explanation, {isOpen: recording === undefined})}`;

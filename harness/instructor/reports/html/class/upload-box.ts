@@ -3,10 +3,12 @@
  *
  * Promises: the page of all labs has everything that `course status` lists under "Needs a look".
  * The page of one lab counts what concerns only other labs.
- * Read next: ../flags.ts; commands/course-matters.ts.
+ * Read next: ../flags.ts; commands/course-items.ts.
  */
-import type {Matter} from '../../formats/report-maker';
-import {findConfirmCommand, NO_OBSTACLE} from '../../matters';
+import {listSubmissions, namedLabs, touchesLab} from '../../items/item';
+import type {Item, ItemLabs} from '../../items/item';
+import {isNote} from '../../items/withholding';
+import {findConfirmCommand, headlineOf, NO_OBSTACLE} from '../../items/wording';
 import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import type {FlagKind} from '../flags';
@@ -30,8 +32,8 @@ const PREDICATES: Readonly<Record<FlagKind, readonly [string, string]>> = {
 };
 
 export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
-  const concernsPage = ({labs}: Pick<Matter, 'labs'>): boolean =>
-    lab === undefined || labs === undefined || labs.includes(lab);
+  const concernsPage = ({labs}: {readonly labs?: ItemLabs}): boolean =>
+    lab === undefined || labs === undefined || touchesLab(labs, lab);
   const flagged = view.entries.flatMap(entry => entry.flags.map(flag => ({...flag, entry})));
   const flagsByKind = Map.groupBy(flagged.filter(concernsPage), ({kind}) => kind);
   const flagItems = Object.entries(PREDICATES).flatMap(([kind, [singular, plural]]) => {
@@ -43,20 +45,20 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
     return count === 0 ? [] : [item(headline, namedLines(lines))];
   });
   // The matters that can change a grade come first, as in `course status`.
-  const matters = view.matters.filter(concernsPage)
-    .sort((a, b) => Number(a.isHarmless ?? false) - Number(b.isHarmless ?? false));
+  const matters = view.items.filter(concernsPage)
+    .sort((a, b) => Number(isNote(a)) - Number(isNote(b)));
   const items = [
     ...flagItems,
     ...view.common.map(({text}) => item('All submissions ran in a weak sandbox',
       html`<p>In each case ${text}. A hostile one could have meddled with its score.</p>`)),
-    ...matters.map(matter => matterItem(matter, view, lab)),
+    ...matters.map(matter => drawItem(matter, view, lab)),
   ];
   if (view.progress !== undefined) {
     // The course's matters are collected only when the run ends.
     return box('open', html`<p>Do not upload yet. The full list of what needs a look appears when
 grading has finished.</p>${items}`);
   }
-  const elsewhere = [...flagged, ...view.matters].filter(thing => !concernsPage(thing)).length;
+  const elsewhere = [...flagged, ...view.items].filter(thing => !concernsPage(thing)).length;
   const more = elsewhere === 0 ? NOTHING
     : html`<p><a href="all.html">${countOf(elsewhere, 'matter')} in other labs</a></p>`;
   const nothing = html`<p><span class="passed" aria-hidden="true">✓</span> Nothing needs a look${
@@ -69,20 +71,22 @@ function box(state: 'open' | 'settled', content: Content): Content {
 ><h2 id="look">Before you upload</h2>${content}</section>`;
 }
 
-function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefined): Content {
-  const {text, headline = text, submissions = [], page, remedy} = matter;
+function drawItem(matter: Item, {entries}: ClassView, lab: number | undefined): Content {
+  const {text, about, page, remedy} = matter;
+  const submissions = about.map(subject => listSubmissions({about: [subject]}))
+    .filter(names => names.length > 0);
   const entriesByName = new Map(entries.map(entry => [entry.grade.submission, entry]));
   const link = (name: string): Content => {
     const entry = entriesByName.get(name);
-    return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? matter.labs?.[0]});
+    return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? namedLabs(matter.labs)[0]});
   };
   const lines = submissions.map(names => joined(names.map(link), ' and '));
   const command = findConfirmCommand(matter);
-  return item(brief(headline, HEADLINE_LENGTH_MAX), [
+  return item(brief(headlineOf(matter), HEADLINE_LENGTH_MAX), [
     html`<p>${brief(text, 1000)}</p>`,
     remedy === undefined ? NOTHING : html`<p>${remedy}.</p>`,
     command === undefined ? NOTHING : html`<p>To accept that, run: ${command}</p>`,
-    matter.isHarmless ? html`<p>This ${NO_OBSTACLE}.</p>` : NOTHING,
+    isNote(matter) ? html`<p>This ${NO_OBSTACLE}.</p>` : NOTHING,
     page === undefined ? NOTHING : html`<p><a href="${page}">See them side by side</a></p>`,
     namedLines(lines),
   ]);

@@ -17,7 +17,7 @@ import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
 import {findSuspects} from '../../suspects';
 import type {Suspects} from '../../suspects';
-import {drawnExample, showFailure, whyItMatters} from '../evidence';
+import {drawnExample, showFailure, whyItItems} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
 import {folded} from '../page';
@@ -112,7 +112,7 @@ function chooseOtherFailure(
 function showExample(example: ExampleRun | undefined, told: ScenarioGrade): Content {
   if (example === undefined) return NOTHING;
   const {lab, title, reason = '', card} = example;
-  const why = told.card === undefined && card !== undefined ? whyItMatters(card) : NOTHING;
+  const why = told.card === undefined && card !== undefined ? whyItItems(card) : NOTHING;
   const drawn = drawnExample(example);
   // A student can type a script's calls, and would take a right answer as proof of a wrong grade.
   const isScript = drawn.recording === undefined && card?.snippet !== undefined;
@@ -125,7 +125,7 @@ a planted mistake that breaks the same rule.${caveat}</p>${showFailure(drawn, 's
 function advice(card: FailureCard): Content {
   const labelled = (label: string, text: string | undefined): Content =>
     (text === undefined ? NOTHING : html`<p><b>${label}.</b> ${markedText(brief(text, 1000))}</p>`);
-  return [whyItMatters(card), labelled('Cause', card.cause), labelled('Hint', card.hint)];
+  return [whyItItems(card), labelled('Cause', card.cause), labelled('Hint', card.hint)];
 }
 
 function suspectLine(suspects: Suspects, {lab, pane, isFirst}: CardSetting): Content {

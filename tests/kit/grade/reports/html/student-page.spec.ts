@@ -155,7 +155,7 @@ describe('the page of a student', () => {
     const grade = gradeFor({submission: 'sly', labs: 4, mistakes: [MISTAKES.counts]});
     const told =
       changeFailures(grade, ({token}) => ({text: token ? `npx flotilla replay ${token}` : ''}));
-    const course = {name: 'Raft', findMatters: () => [], readFiles: () => undefined};
+    const course = {name: 'Raft', findItems: () => [], readFiles: () => undefined};
     const page = pagesOf([told], {course}).get('report/submissions/sly.html')!;
     expect([...new Set(allOf(page, /npx flotilla ([\w ]*?) 4-/g))])
       .to.deep.equal(['course replay sly']);

@@ -4,7 +4,7 @@
  * A due date follows a corrected zone at once, but a hand-in keeps the offset of its grading. The
  * journal does not say whether a list had that offset, so only grading again can settle it.
  * Promises: pure. No points change.
- * Read next: model/zone-names.ts; course-matters.ts, which collects all matters.
+ * Read next: model/zone-names.ts; course-items.ts, which collects all matters.
  */
 import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
@@ -21,16 +21,17 @@ import type {Policy} from '../model/policy';
 import {isClearZoneName, suggestZone} from '../model/zone-names';
 import {hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
-import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter, withTeam} from '../reports/matters';
+import {ALL_LABS, joinLabs} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
+import {listingItem, withTeam} from '../reports/items/make';
 
 const MINUTE_MS = 60_000;
 
-export function findZoneMatters(grades: ClassGrades): readonly Matter[] {
+export function findZoneItems(grades: ClassGrades): readonly Item[] {
   return [...findUnclearZone(grades.run.policy), ...findShiftedTimes(grades)];
 }
 
-function findUnclearZone(policy: Policy): readonly Matter[] {
+function findUnclearZone(policy: Policy): readonly Item[] {
   const {timeZone = 'UTC'} = policy;
   if (isClearZoneName(timeZone)) return [];
   const readAs = new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
@@ -41,12 +42,12 @@ function findUnclearZone(policy: Policy): readonly Matter[] {
     text: `The timeZone "${timeZone}" in course.json is read as ${readAs}, which may not be ` +
       'what you meant',
     remedy: `Write an area and a city, such as ${suggestZone(timeZone)}, and run: course report`,
-    headline: '1 time zone is unclear', quotesNobody: true,
-    ...dated.length > 0 && {labs: [...new Set(dated)].sort((a, b) => a - b)},
+    kind: 'settings', about: [], quotesNobody: true,
+    labs: dated.length === 0 ? ALL_LABS : joinLabs([dated]),
   }];
 }
 
-function findShiftedTimes(grades: ClassGrades): readonly Matter[] {
+function findShiftedTimes(grades: ClassGrades): readonly Item[] {
   const {timeZone} = grades.run.policy;
   const runs = inTime(grades.journal?.runs ?? []);
   return grades.labs.flatMap(({lab}) => {
@@ -54,9 +55,9 @@ function findShiftedTimes(grades: ClassGrades): readonly Matter[] {
     if (ofLab.every(({policy}) => policy.timeZone === timeZone)) return [];
     const items = grades.grades.filter(grade => hasShiftedTime(grade, lab, {grades, runs: ofLab}))
       .map(({submission}) => withTeam({submission, labs: [lab]}, grades));
-    return listingMatter(`Lab ${lab} was graded under another time zone, and its local times ` +
+    return listingItem(`Lab ${lab} was graded under another time zone, and its local times ` +
       'were read by that one. The difference changes the lateness of', items,
-    ['time was read in another zone', 'times were read in another zone'],
+    'odd-time',
     `Repeat course grade ${lab} with the same files, and the same --roster, --moodle or --at`);
   });
 }

@@ -14,9 +14,10 @@ import type {MovedTotal, RulesChange} from '../journal/former-rules';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
-import {offerConfirmation} from '../reports/matters';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
+import {offerConfirmation} from '../reports/items/make';
 import {findMovedTotals} from '../reports/reported-totals';
 
 const RULES_BY_VERSION: ReadonlyMap<number, readonly string[]> = new Map([
@@ -45,19 +46,17 @@ const RULES_FOR_OLD_GRADINGS = [
 
 const OPENING = 'This version of the kit grades by corrected rules';
 
-export function findRulesMatters(grades: ClassGrades): readonly Matter[] {
-  return listRulesChanges(grades.journal?.runs ?? []).flatMap(one => toMatters(one, grades));
+export function findRulesItems(grades: ClassGrades): readonly Item[] {
+  return listRulesChanges(grades.journal?.runs ?? []).flatMap(one => toItems(one, grades));
 }
 
-function toMatters({version, change}: RecordedChange, grades: ClassGrades): readonly Matter[] {
+function toItems({version, change}: RecordedChange, grades: ClassGrades): readonly Item[] {
   const text = describeChange(change, version, grades);
   if (text === undefined) return [];
-  const headline = change.moves === undefined ? '1 change of rules may have moved totals'
-    : `${countOf(change.moves.length, 'total')} moved with the kit's rules`;
   const remedy = `${adviseChecking(change)}, and then run: ${HOW_TO_CONFIRM}`;
   // The code has no student in it, so that it is the same in all clones, and after `forget`.
   const doubt = {kind: 'rules', facts: [version]};
-  return offerConfirmation({text, remedy, headline}, doubt, grades);
+  return offerConfirmation({kind: 'rules', labs: ALL_LABS, about: [], text, remedy}, doubt, grades);
 }
 
 /**

@@ -20,10 +20,8 @@ import type {Person} from '../people/register';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Matter} from '../reports/formats/report-maker';
-import {
-  describeHandIn, IN_TEXT, listingMatter, unlessConfirmed,
-} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {describeHandIn, listingItem, unlessConfirmed} from '../reports/items/make';
 
 /** @param moves the lines about the points that the edit moves. */
 export function describeTeamEdit(
@@ -66,11 +64,11 @@ function rangeInWords(first: number, last: number): string {
   return first === last ? String(first) : `${first}-${last}`;
 }
 
-export function findTeamMatters(grades: ClassGrades): readonly Matter[] {
+export function findTeamItems(grades: ClassGrades): readonly Item[] {
   return [...findDifferences(grades), ...findOtherOwners(grades)];
 }
 
-export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readonly Item[] {
   const items = (course.classList().teamSlips ?? []).flatMap(({kind, shown, members, labs}) => {
     const people = members.flatMap(({student}) =>
       (student === undefined ? [] : grades.people.find({student, submission: ''})));
@@ -79,8 +77,8 @@ export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readon
     if (inDoubt.length === 0) return [];
     return unlessConfirmed({shown, labs: inDoubt}, {kind, people, facts: []}, grades);
   });
-  return listingMatter('Possible slips in the teams', items,
-    ['line of the teams may be a slip', 'lines of the teams may be slips'],
+  return listingItem('Possible slips in the teams', items,
+    'teams-file',
     'Correct the line (a student who works alone has an empty cell), and run course report. If ' +
     `it is right, run ${HOW_TO_CONFIRM}`);
 }
@@ -92,7 +90,7 @@ function hasMissed(grade: Grade | undefined, lab: number): boolean {
   return notGraded.includes(lab) && !handedIn.includes(lab);
 }
 
-function findOtherOwners(grades: ClassGrades): readonly Matter[] {
+function findOtherOwners(grades: ClassGrades): readonly Item[] {
   const changesByLab = Map.groupBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
   const items = [...changesByLab].flatMap(([lab, own]) => {
     const moves = [...new Set(own.map(describeChange))];
@@ -105,13 +103,13 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
     const item = {shown: nameList(moves), submission: grade.submission, labs: [lab]};
     return unlessConfirmed(item, {kind: 'owners', people, facts}, grades);
   });
-  return listingMatter('Graded with other teams than this course declares (correct the file of ' +
+  return listingItem('Graded with other teams than this course declares (correct the file of ' +
     `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,
-  ['lab was graded with other teams', 'labs were graded with other teams'], IN_TEXT);
+  'team-differs');
 }
 
 /** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */
-function findDifferences(grades: ClassGrades): readonly Matter[] {
+function findDifferences(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   if (people.teams.all.length === 0) return [];
   const items = people.parts.flatMap(part => part.handIn.assignment
@@ -122,8 +120,8 @@ function findDifferences(grades: ClassGrades): readonly Matter[] {
     })));
   const list = hasMoodleName(items.map(({shown}) => shown))
     ? 'a worksheet (--moodle) or a --roster' : 'a --roster';
-  return listingMatter('Not as the teams are declared', items,
-    ['submission differs from the teams', 'submissions differ from the teams'],
+  return listingItem('Not as the teams are declared', items,
+    'team-differs',
     `Correct the file of teams, or grade that download again with ${list} that agrees with it`);
 }
 

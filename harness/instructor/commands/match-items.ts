@@ -13,10 +13,8 @@ import {
   describeFormerDoubt, isMatched, listOwnerItems, listStandingParts, listUnsureMatches,
 } from '../points/unsure-matches';
 import type {MatchKind} from '../points/unsure-matches';
-import type {Matter} from '../reports/formats/report-maker';
-import {
-  confirmableMatter, describeHandIn, IN_TEXT, listingMatter,
-} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {confirmableItem, describeHandIn, listingItem} from '../reports/items/make';
 
 const OPENINGS: Readonly<Record<MatchKind, string>> = {
   'by name alone': 'Matched by name alone',
@@ -38,11 +36,11 @@ export function notesOnSuggestions(
   ];
 }
 
-export function findMatchMatters(grades: ClassGrades): readonly Matter[] {
+export function findMatchItems(grades: ClassGrades): readonly Item[] {
   return [...findUnsureMatches(grades), ...findDisputedOwners(grades)];
 }
 
-function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
+function findUnsureMatches(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   return listUnsureMatches(people).flatMap(matches => {
     const {how, parts, doubt} = matches;
@@ -50,22 +48,22 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
       ...describeHandIn(part.handIn, grades),
       ...how === 'by name alone' && {shown: `${part.handIn.submission} as ${listOwners(part)}`},
     }));
-    const matters = listingMatter(withRemedy(how, grades), items,
-      [`submission was matched ${how}`, `submissions were matched ${how}`], IN_TEXT);
+    const matters = listingItem(withRemedy(how, grades), items,
+      'guessed-owner');
     if (!canConfirm(grades)) return matters;
     const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
-    return confirmableMatter(matters[0]!,
+    return confirmableItem(matters[0]!,
       open && {code: open.code, confirms: listOwnerItems(matches, people)});
   });
 }
 
-function findDisputedOwners(grades: ClassGrades): readonly Matter[] {
+function findDisputedOwners(grades: ClassGrades): readonly Item[] {
   const items = listStandingParts(grades.people)
     .filter(({sighting}) => sighting.confirmed === 'disputed')
     .map(({handIn}) => describeHandIn(handIn, grades));
-  return listingMatter('Two clones have confirmed different students for these uploads, so they ' +
+  return listingItem('Two clones have confirmed different students for these uploads, so they ' +
     'count for nobody yet', items,
-  ['upload was confirmed for two students', 'uploads were confirmed for two students'],
+  'guessed-owner',
   'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers), ' +
     'or repeat course grade with a roster (--roster) that names the student');
 }

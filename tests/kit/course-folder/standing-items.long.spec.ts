@@ -11,15 +11,13 @@ import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {runGit} from '../../../harness/instructor/handout/copy-git';
-import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
+import type {Item} from '../../../harness/instructor/reports/items/item';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {textOf} from '../grade/reports/html/made-pages';
 import {printedBy, TrialCourse} from './trial-course';
 
-const HEADLINE_LENGTH_MAX = 80;
-
-describe('a matter of a course', () => {
+describe('an item of a course', () => {
   let trial: TrialCourse;
   beforeEach(() => { trial = new TrialCourse(); });
   afterEach(() => trial.remove());
@@ -29,24 +27,23 @@ describe('a matter of a course', () => {
     adjustPoints(trial.open(), {student: 'eve', part: '1', points: '+0.5', reason: 'why'}));
   const exists = (file: string): boolean => fs.existsSync(path.join(trial.folder, file));
 
-  /** Also checks that every matter has a short headline with a count. */
-  function find(headline: string): Matter | undefined {
-    const matters = reportedCourse(trial.open()).findMatters(currentGrades(trial.open()));
-    for (const matter of matters) {
-      expect(matter.headline, matter.text).to.match(/\d/)
-        .and.have.length.below(HEADLINE_LENGTH_MAX);
-    }
-    return matters.find(matter => matter.headline!.startsWith(headline));
+  function find(kind: string): Item | undefined {
+    const items = reportedCourse(trial.open()).findItems(currentGrades(trial.open()));
+    return items.find(item => item.kind === kind);
   }
 
-  async function expectStanding(headline: string, words: string): Promise<Matter> {
+  function listPairs() {
+    return find('similar')!.about.map(({submission, other}) => [submission!, other!]);
+  }
+
+  async function expectStanding(kind: string, words: string): Promise<Item> {
     trial.reports = ['html'];
     await anotherCommand();
     expect(statusLines(trial.open()).join('\n')).to.include(words);
     expect(textOf(trial.read('results/report/index.html'))).to.include(words);
-    const matter = find(headline);
-    expect(matter?.text, headline).to.include(words);
-    return matter!;
+    const item = find(kind);
+    expect(item?.text, kind).to.include(words);
+    return item!;
   }
 
   function handInAll(folder: string): void {
@@ -54,7 +51,7 @@ describe('a matter of a course', () => {
   }
 
   describe('of similar code', () => {
-    const PAIR = '1 pair shares code';
+    const PAIR = 'similar';
     const code = readKitFile('harness/world/text-layout.ts');
     const submit = (folder: string, remark: string): string => trial.write(`${folder}/log.ts`,
       `// 8 ${remark}\n${code.replace('export function', `/* <b>${remark}</b> */ $&`)}`);
@@ -69,7 +66,7 @@ describe('a matter of a course', () => {
 
     it('stays with its list and its page, on which code is text', async () => {
       expect(await expectStanding(PAIR, 's100 and s101')).to.deep.include(
-        {labs: [1], submissions: [['s100', 's101']], page: 'similarity.html'});
+        {labs: [1], page: 'similarity.html'});
       expect(trial.read('results/similarity.csv')).to.include('1,submission,s100,s101');
       expect(trial.read('results/report/similarity.html'))
         .to.include('&lt;b&gt;Ben Moog').and.not.include('<b>Ben Moog');
@@ -100,17 +97,17 @@ describe('a matter of a course', () => {
       expect(find(PAIR)).to.equal(undefined);
       submit('lab1/s102', 'Ada Lovelace');
       await trial.grade(1, 'lab1', {similarity: true});
-      expect(find('2 pairs share code')?.submissions?.every(pair => pair.includes('s102')))
+      expect(listPairs().length === 2 && listPairs().every(pair => pair.includes('s102')))
         .to.equal(true);
       submit('lab1/s101', 'Ben Moog again');
       await trial.grade(1, 'lab1', {similarity: true});
-      expect(find('3 pairs share code')).not.to.equal(undefined);
+      expect(listPairs()).to.have.lengthOf(3);
     });
 
     it('lists identical submissions as every pair of them', async () => {
       submit('lab1/s102', 'Ada Lovelace');
       await trial.grade(1, 'lab1', {similarity: true});
-      expect(find('3 pairs share code')?.submissions?.map(pair => pair.toSorted().join()))
+      expect(listPairs().map(pair => pair.toSorted().join()))
         .to.have.members(['s100,s101', 's100,s102', 's101,s102']);
     });
 
@@ -140,13 +137,13 @@ describe('a matter of a course', () => {
       const [file] = fs.readdirSync(trial.at('course/results/findings')).sort().reverse();
       const name = `results/findings/${file}`;
       trial.write(`course/${name}`, trial.read(name).replace('"regions"', '"other"'));
-      expect(find('1 finding cannot be read')?.text).to.include(file);
+      expect(find('housekeeping')?.text).to.include(file);
       expect(find(PAIR)).to.equal(undefined);
     });
   });
 
   it('keeps a doubt that --anyway overruled, until the download is graded again', async () => {
-    const DOUBT = '1 doubt about the download of lab 2';
+    const DOUBT = 'download';
     handInAll('lab1');
     await trial.grade(1, 'lab1');
     await trial.grade(2, 'lab1');
@@ -164,7 +161,7 @@ describe('a matter of a course', () => {
   });
 
   it('keeps a file that belongs to nobody, but not a forgotten name', async () => {
-    const WARNING = '1 warning about the download of lab 1';
+    const WARNING = 'download';
     handInAll('lab1');
     trial.write('lab1/notes.pdf', '');
     trial.write('lab1/s103 log.ts', '// 8');
@@ -177,19 +174,19 @@ describe('a matter of a course', () => {
   });
 
   it('keeps a student whom the newest download lacks, until they are withdrawn', async () => {
-    const LACKING = '1 submission is not in the newest download';
+    const LACKING = 'left-behind';
     handInAll('lab1');
     await trial.grade(1, 'lab1');
     for (const id of ['s100', 's101']) trial.handIn(`newer/${id}`, 9, {version: id});
     await trial.grade(1, 'newer');
-    const {submissions} = await expectStanding(LACKING, 'Not in newer');
-    expect(submissions).to.deep.equal([['s102']]);
+    const {about} = await expectStanding(LACKING, 'Not in newer');
+    expect(about.map(({submission}) => submission)).to.deep.equal(['s102']);
     await printedBy(() => withdrawHandIn(trial.open(), {student: 's102', lab: '1'}));
     expect(find(LACKING)).to.equal(undefined);
   });
 
   it('keeps a match by name alone, until a roster confirms it', async () => {
-    const MATCH = '1 submission was matched by name alone';
+    const MATCH = 'guessed-owner';
     trial.handIn('lab1/Ada Lovelace', 8);
     trial.handIn('lab1/s101', 7);
     expect(await trial.grade(1, 'lab1')).to.include('Matched by name alone');
@@ -204,7 +201,7 @@ describe('a matter of a course', () => {
     trial.handIn('late/s100', 9, {day: 3, version: 'late'});
     await trial.grade(1, 'first/s100');
     expect(await trial.grade(1, 'late/s100')).to.include('Another submission counts');
-    const {text} = await expectStanding('1 newer submission does not count', 's100 (lab 1)');
+    const {text} = await expectStanding('other-attempt', 's100 (lab 1)');
     expect(text).to.include('if the times are right, run course confirm');
   });
 
@@ -213,10 +210,10 @@ describe('a matter of a course', () => {
     await trial.grade(1, 'lab1');
     trial.write('lab1/s100/log.txt', readKitFile('reference/log.ts'));
     expect(await trial.grade(1, 'lab1')).to.include('may be in log.txt');
-    await expectStanding('1 warning about the download', 'may be in log.txt');
+    await expectStanding('download', 'may be in log.txt');
     fs.rmSync(trial.at('lab1/s100/log.txt'));
     await trial.grade(1, 'lab1');
-    expect(find('1 warning about the download')).to.equal(undefined);
+    expect(find('download')).to.equal(undefined);
   });
 
   it('keeps the warnings of the gradebook, until the export changes', async () => {
@@ -229,12 +226,12 @@ describe('a matter of a course', () => {
     handInAll('lab1');
     trial.handIn('lab1/t9', 4);
     await trial.grade(1, 'lab1');
-    expect(await expectStanding('1 mark in the gradebook would be replaced', '3 -> 8 in lab 1'))
-      .to.deep.include({labs: [1], submissions: [['s100']]});
-    await expectStanding('1 submission has no row in canvas.csv', 'for 1 submission: t9');
-    await expectStanding('1 column has another maximum', 'is out of 9 in Canvas');
+    expect(await expectStanding('foreign-mark', '3 -> 8 in lab 1'))
+      .to.deep.include({labs: [1]}).and.nested.include({'about[0].submission': 's100'});
+    await expectStanding('no-row', 'for 1 submission: t9');
+    await expectStanding('other-scale', 'is out of 9 in Canvas');
     trial.write('course/export.csv', exported);
-    expect([find('1 mark'), find('1 column')]).to.deep.equal([undefined, undefined]);
+    expect([find('foreign-mark'), find('other-scale')]).to.deep.equal([undefined, undefined]);
   });
 
   it('names a mark for which Moodle would refuse the whole file', async () => {
@@ -245,14 +242,14 @@ describe('a matter of a course', () => {
     const bonus = {student: 'ada', part: '1', points: '+1', reason: 'a bonus'};
     expect(await printedBy(() => adjustPoints(trial.open(), bonus)))
       .to.include('refuses the whole file').and.not.include('Upload');
-    await expectStanding('2 grades are above Moodle', '11 of 10 in lab 1 of s100');
+    await expectStanding('above-maximum', '11 of 10 in lab 1 of s100');
 
-    const {code} = find('2 grades are above Moodle')!;
+    const {code} = find('above-maximum')!;
     expect(statusLines(trial.open()).join()).to.include(`course confirm ${code}`);
     await printedBy(() => confirmItems(trial.open(), [code!]));
-    expect(find('2 grades are above Moodle')).to.equal(undefined);
+    expect(find('above-maximum')).to.equal(undefined);
     await printedBy(() => adjustPoints(trial.open(), {...bonus, reason: 'another bonus'}));
-    await expectStanding('2 grades are above Moodle', '12 of 10');
+    await expectStanding('above-maximum', '12 of 10');
   });
 
   it('keeps the students whom feedback.zip does not reach', async () => {
@@ -260,6 +257,6 @@ describe('a matter of a course', () => {
     trial.write('lab1/moogben_4101_2_log.ts', '// 7');
     await trial.grade(1, 'lab1');
     await trial.grade(1, path.relative(trial.root, trial.handIn('s102', 5)));
-    await expectStanding('1 student gets no page from feedback.zip', 'in this download: s102');
+    await expectStanding('no-page', 'in this download: s102');
   });
 });

@@ -11,11 +11,13 @@ import type {ClassGrades} from '../points/class-grades';
 import {isSettled, toItem} from '../points/confirmations';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
-import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
+import type {ReportContext} from '../reports/formats/report-maker';
+import {namedLabs} from '../reports/items/item';
+import type {FileItem, Item} from '../reports/items/item';
+import {confirmationsOf, listingItem} from '../reports/items/make';
+import {findUploadCode} from '../reports/items/upload-code';
 import {findUploads, listLatestLabs} from '../reports/lab-downloads';
-import {confirmationsOf, IN_TEXT, listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
-import {findUploadCode} from '../reports/upload-code';
 import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import type {UploadNote} from '../reports/upload-note';
 import type {Reporting} from './grade-reporting';
@@ -25,57 +27,58 @@ import {usesWorksheet} from './upload-files';
 type Uploads = Pick<Reporting, 'outFolder' | 'makers' | 'files'>;
 
 /** @param isWriting is true if the reports are about to be written with these options. */
-export function findUploadMatters(
+export function findUploadItems(
   uploads: Uploads, grades: ClassGrades, {isWriting}: {readonly isWriting: boolean},
-): readonly Matter[] {
+): readonly Item[] {
   const {outFolder, files} = uploads;
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
   const askedLabs =
     isWriting ? files.uploadLabs : findAskedLabs(grades.journal?.given, grades.acts);
-  const matters = tryUploads(uploads, grades, askedLabs);
-  const ofWorksheet = written[WORKSHEET_FILE]?.matters.flatMap(matter => {
-    const {code, labs: [lab] = []} = matter;
-    if (code === undefined) return matter;
+  const items = tryUploads(uploads, grades, askedLabs);
+  const ofWorksheet = written[WORKSHEET_FILE]?.items.flatMap(item => {
+    const {code} = item;
+    const [lab] = namedLabs(item.labs);
+    if (code === undefined) return item;
     // A note from before schema 12 has only the code.
-    const {confirms = [toItem({kind: 'worksheet', lab, facts: [code]}, grades.people)]} = matter;
-    return isSettled({code, confirms}, grades) ? [] : {...matter, confirms};
+    const {confirms = [toItem({kind: 'worksheet', lab, facts: [code]}, grades.people)]} = item;
+    return isSettled({code, confirms}, grades) ? [] : {...item, confirms};
   });
   const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
-  const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;
+  const ofFiles = isByWorksheet ? items.map(ignoreImportFault) : items;
   const found = [...ofFiles, ...findNewerSubmissions(grades)];
   return [...withoutConfirmed(found, grades), ...ofWorksheet ?? []];
 }
 
 /** A fault of moodle.csv changes no grade that goes to Moodle in the worksheet. */
-function ignoreImportFault(matter: Matter): Matter {
-  return matter.text.startsWith('moodle.csv') ? {...matter, isHarmless: true} : matter;
+function ignoreImportFault(item: Item): Item {
+  return item.file === 'moodle.csv' ? {...item, isHarmless: true} : item;
 }
 
 /** Staff may have settled these on the platform, where the kit cannot see it. */
-function withoutConfirmed(matters: readonly Matter[], grades: ClassGrades): readonly Matter[] {
-  return matters.flatMap(matter => {
-    if (matter.code !== undefined) return matter;
-    const open = findUploadCode(matter, grades);
-    return open === undefined ? [] : {...matter, ...open};
+function withoutConfirmed(items: readonly Item[], grades: ClassGrades): readonly Item[] {
+  return items.flatMap(item => {
+    if (item.code !== undefined) return item;
+    const open = findUploadCode(item, grades);
+    return open === undefined ? [] : {...item, ...open};
   });
 }
 
 /** Moodle's worksheet belongs to one assignment, so it has no place for a second column. */
-export function findWorksheetGaps({grades}: ClassGrades): readonly Matter[] {
+export function findWorksheetGaps({grades}: ClassGrades): readonly Item[] {
   const what = `${WORKSHEET_FILE} has no column for these marks, so import them from moodle.csv`;
-  return listingMatter(what, columnsOfClass(grades).map(({title}) => ({shown: `"${title}"`})),
-    ['column is not in Moodle\'s worksheet', 'columns are not in Moodle\'s worksheet'], IN_TEXT)
-    .map(matter => ({...matter, isHarmless: true, isRepeated: true}));
+  return listingItem(what, columnsOfClass(grades).map(({title}) => ({shown: `"${title}"`, labs: []})),
+    'no-column')
+    .map(item => ({...item, file: WORKSHEET_FILE, isHarmless: true, isRepeated: true}));
 }
 
 function tryUploads(
   {outFolder, makers, files}: Uploads, classGrades: ClassGrades, askedLabs?: readonly number[],
-): readonly Matter[] {
+): readonly Item[] {
   const {grades, run: {policy, kit}} = classGrades;
-  const matters: Matter[] = [];
-  const tell = (text: string, gist?: MatterGist): void => {
-    if (gist !== undefined) matters.push({text, ...gist});
+  const items: Item[] = [];
+  const tell = (text: string, gist?: FileItem): void => {
+    if (gist !== undefined) items.push({text, ...gist});
   };
   const memory = new ReportMemory(outFolder, classGrades, files);
   const context: ReportContext = {
@@ -86,8 +89,8 @@ function tryUploads(
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);
   }
-  if (files.moodle !== undefined) matters.push(...findWorksheetGaps(classGrades));
+  if (files.moodle !== undefined) items.push(...findWorksheetGaps(classGrades));
   const isZipAsked = askedLabs !== undefined || makers.some(({name}) => name === 'feedback');
   if (isZipAsked) chooseAnswered(grades, context);
-  return matters;
+  return items;
 }

@@ -3,7 +3,7 @@
  *
  * Promises: a student who has left may be the author, so only staff can give an upload to the
  * namesake who has stayed.
- * Read next: people/register.ts, which keeps them apart; match-matters.ts.
+ * Read next: people/register.ts, which keeps them apart; match-items.ts.
  */
 import {computedOnce} from '../../system/computed-once';
 import type {TeamPart} from '../people/declared-teams';
@@ -16,10 +16,11 @@ import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, HOW_TO_CONFIRM, makeCode} from '../points/confirmations';
 import {listOwnerItems, listStandingParts} from '../points/unsure-matches';
-import type {Matter} from '../reports/formats/report-maker';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
 import {
-  confirmableMatter, describeHandIn, IN_TEXT, listingMatter, summarizeItems,
-} from '../reports/matters';
+  confirmableItem, describeHandIn, listingItem, summarizeSubjects,
+} from '../reports/items/make';
 import {NO_TERM} from '../reports/senders';
 
 const UNTIL_THEN = `Until then, the senders are no students. ${NO_TERM}`;
@@ -43,7 +44,7 @@ export function findNamesakeSenders(people: People): ReadonlySet<Person> {
       student === undefined && isListedTwice(sighting.submission))));
 }
 
-export function findNamesakes(grades: ClassGrades): readonly Matter[] {
+export function findNamesakes(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   const matches = findLeftMatches(people);
   const offered = new Set(matches.flatMap(({sender, student}) => [sender, student]));
@@ -75,20 +76,20 @@ function findLeftMatches(people: People): readonly LeftMatch[] {
 }
 
 /** Each upload has its own code, because each may have another answer. */
-function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): readonly Matter[] {
+function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   return matches.flatMap(({part, student}) => {
     const {submission, assignment} = part.handIn;
     const doubt =
       {kind: 'matched by name alone', lab: assignment[0], people: [student], facts: [submission]};
     const parts = [{...part, named: [student]}];
-    const [matter] = listingMatter('A student of the same name was taken off students.csv, so ' +
+    const [item] = listingItem('A student of the same name was taken off students.csv, so ' +
       'this upload counts for nobody yet',
     [describeHandIn(part.handIn, grades)],
-    ['upload may be of a student who has left', 'uploads may be of students who have left'],
+    'unknown-sender',
     `If it is from ${studentLabel(student, [])}, run ${HOW_TO_CONFIRM}. Otherwise repeat course ` +
       `grade, and name its student with ${listOwnerOptions(people)}. ${UNTIL_THEN}`);
-    return confirmableMatter(matter!, {
+    return confirmableItem(item!, {
       code: makeCode(doubt, people),
       confirms: listOwnerItems({how: 'by name alone', parts, doubt}, people),
     });
@@ -96,14 +97,14 @@ function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): reado
 }
 
 /** Names alone never make two students one, so a person has to say it. */
-function askForOwners(names: readonly string[], grades: ClassGrades): readonly Matter[] {
+function askForOwners(names: readonly string[], grades: ClassGrades): readonly Item[] {
   if (names.length === 0) return [];
   const worksheet = hasMoodleDownload(grades.people) ? `${GIVE_WORKSHEET}, or else ` : '';
   const text = 'Several students may have these names, and their submissions are counted apart: ' +
     `${nameList(names)}. ${canConfirm(grades) ? 'Repeat course grade' : 'Grade again'}, and give ` +
     `${worksheet}a roster (--roster) with a line for each of these submissions: file,id,email` +
     (grades.people.listed.size > 0 ? `. ${UNTIL_THEN}` : '');
-  const gist = summarizeItems(names.map(submission => ({submission})),
-    ['name may be of several students', 'names may be of several students']);
-  return [{text, remedy: IN_TEXT, ...gist}];
+  const gist = summarizeSubjects(names.map(submission => ({submission, labs: ALL_LABS})),
+    'unknown-sender');
+  return [{text, ...gist}];
 }

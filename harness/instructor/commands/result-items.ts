@@ -2,7 +2,7 @@
  * Lists what needs a look in any results, with or without a course.
  *
  * Promises: nothing is written. A course adds its own matters to these, and leaves none out.
- * Read next: course-matters.ts; upload-advice.ts, which makes the last line of them.
+ * Read next: course-items.ts; upload-advice.ts, which makes the last line of them.
  */
 import {coveredTime} from '../model/lateness';
 import {hasMoodleDownload} from '../people/moodle-download';
@@ -12,55 +12,56 @@ import {canConfirm, findOpen} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {listAcceptedLabs} from '../points/file-times';
 import type {Findings} from '../reports/findings';
-import type {Matter} from '../reports/formats/report-maker';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
 import {
-  asRepeated, IN_TEXT, listingMatter, listShown, offerConfirmation, summarizeItems, withTeam,
-} from '../reports/matters';
+  asRepeated, listingItem, listShown, offerConfirmation, summarizeSubjects, withTeam,
+} from '../reports/items/make';
 import {findCanvasExtensions} from './canvas-extensions';
-import {findOutranked, findTimeMatters} from './course-notes';
-import {findDownloadMatters, findTestMatters} from './download-findings';
+import {findOutranked, findTimeItems} from './course-notes';
+import {findDownloadItems, findTestItems} from './download-findings';
 import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
-import {findExtraMatters} from './extra-notes';
-import {findGuessMatters} from './guess-matters';
+import {findExtraItems} from './extra-notes';
+import {findGuessItems} from './guess-items';
 import {findLowScores} from './low-scores';
-import {findMoodleMatters} from './moodle-matters';
-import {findNamesakes} from './namesake-matters';
+import {findMoodleItems} from './moodle-items';
+import {findNamesakes} from './namesake-items';
 import {findPunctualScores} from './punctual-scores';
-import {findUndatedWork} from './time-matters';
+import {findUndatedWork} from './time-items';
 
-export function findCommonMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
+export function findCommonItems(findings: Findings, grades: ClassGrades): readonly Item[] {
   return [
-    ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
-    ...findResultMatters(grades), ...findDoubtfulPushes(grades),
-    ...findTimeMatters(grades), ...findOutranked(grades), ...findLowScores(grades),
+    ...findTestItems(findings, grades), ...findDownloadItems(findings, grades),
+    ...findResultItems(grades), ...findDoubtfulPushes(grades),
+    ...findTimeItems(grades), ...findOutranked(grades), ...findLowScores(grades),
   ];
 }
 
 /** A grading prints these below its table. It has told of the others while it read the download. */
-export function findResultMatters(grades: ClassGrades): readonly Matter[] {
+export function findResultItems(grades: ClassGrades): readonly Item[] {
   return [
     ...findUndatedWork(grades),
     ...findLateByFiles(grades),
     ...findCanvasExtensions(grades),
     ...findPunctualScores(grades),
     ...findNamesakes(grades),
-    ...findExtraMatters(grades),
-    ...findGuessMatters(grades),
-    ...findMoodleMatters(grades),
+    ...findExtraItems(grades),
+    ...findGuessItems(grades),
+    ...findMoodleItems(grades),
     ...asRepeated(findDownloadGaps(grades)),
   ];
 }
 
 /** A course lists these as unfinished or outdated instead. */
-export function findUngraded({absent, others}: ClassGrades): readonly Matter[] {
-  const ofOthers = listingMatter('Graded by another kit or policy than the rest',
-    others.map(submission => ({submission})),
-    ['submission was graded differently', 'submissions were graded differently'], IN_TEXT);
+export function findUngraded({absent, others}: ClassGrades): readonly Item[] {
+  const ofOthers = listingItem('Graded by another kit or policy than the rest',
+    others.map(submission => ({submission, labs: ALL_LABS})),
+    'outdated');
   return [
     ...ofOthers.map(matter =>
       ({...matter, text: `${matter.text}. Grade again without --only to update them.`})),
-    ...listingMatter('Not graded yet', absent.map(shown => ({shown})),
-      ['submission waits to be graded', 'submissions wait to be graded'], IN_TEXT),
+    ...listingItem('Not graded yet', absent.map(shown => ({shown, labs: ALL_LABS})),
+      'not-graded'),
   ];
 }
 
@@ -68,7 +69,7 @@ export function findUngraded({absent, others}: ClassGrades): readonly Matter[] {
  * `--file-times` is its own confirmation, so this lists only what kits before 0.12.0 have charged.
  * Lateness that costs nothing in its own lab still takes the free time that another lab needs.
  */
-function findLateByFiles(grades: ClassGrades): readonly Matter[] {
+function findLateByFiles(grades: ClassGrades): readonly Item[] {
   const accepted = listAcceptedLabs(grades.acts);
   const losses = grades.grades.flatMap(({submission, labs, late: all}) => all.flatMap(late => {
     const {lab, points, submittedAt, isByFileTimes} = late;
@@ -88,11 +89,11 @@ function findLateByFiles(grades: ClassGrades): readonly Matter[] {
   const open = [...Map.groupBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
     .filter(own => findOpen(identify(own), grades) !== undefined);
   return [...Map.groupBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
-    const gist = summarizeItems(own,
-      ['submission is late by the times of files', 'submissions are late by the times of files']);
+    const gist = summarizeSubjects(own,
+      'guessed-time');
     const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};
     const named = listShown(own).map(submission => ({submission, late: [own[0]!.lost]}));
     const text = `${notesOnLost(named, setting).join(' ')} in lab ${lab}`;
-    return offerConfirmation({text, remedy: IN_TEXT, ...gist}, identify(own), grades);
+    return offerConfirmation({text, ...gist}, identify(own), grades);
   });
 }

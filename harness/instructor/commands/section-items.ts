@@ -9,24 +9,25 @@ import {rosterColumn} from '../inputs/lists/titles';
 import {isInSection, listTutorGroupsOf} from '../people/listed-sections';
 import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../people/section-cells';
 import type {ClassGrades} from '../points/class-grades';
-import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item} from '../reports/items/item';
+import {joinedItem, listingItem} from '../reports/items/make';
 
-export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
+export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Item[] {
   if (Object.keys(policy.sections ?? {}).length === 0) return [];
   const members = people.standings.flatMap(({name, person}) =>
     listTutorGroupsOf(person.student, policy).map(section => ({section, submission: name})));
   const items = members.filter(({section}) => !isSectionOfPolicy(section, policy))
     .filter(member =>
       !members.some(other => other !== member && isSameSection(other.section, member.section)))
-    .map(({section, submission}) => ({shown: `${section} (${submission})`, submission}));
-  return listingMatter('These tutor groups have only one student and no dates of their own, so ' +
+    .map(({section, submission}) => ({shown: `${section} (${submission})`, submission, labs: ALL_LABS}));
+  return listingItem('These tutor groups have only one student and no dates of their own, so ' +
     'they may be misspelled (correct them, or add "NAME": {"labs": {}} to the policy\'s sections)',
-  items, ['tutor group may be misspelled', 'tutor groups may be misspelled'], IN_TEXT);
+  items, 'tutor-group');
 }
 
 /** Only the first column of tutor groups counts, but the policy may mean another one. */
-export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter[] {
+export function findIgnoredSectionColumns(course: CourseFolder): readonly Item[] {
   const {table} = course.classList();
   const {header} = table;
   const {policy} = course;
@@ -38,5 +39,5 @@ export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter
   const notes = ignored.filter(disagrees).map(column =>
     `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
     'also names groups of course.json. Rename the column that you do not mean');
-  return joinedMatter(notes, 'tutor groups', IN_TEXT);
+  return joinedItem(notes, {kind: 'tutor-group', labs: ALL_LABS});
 }

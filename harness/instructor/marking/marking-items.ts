@@ -15,10 +15,10 @@ import {findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {listClassRows} from '../reports/anonymous-view';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item, ItemLabs, Subject} from '../reports/items/item';
+import {asRepeated, listingItem} from '../reports/items/make';
 import {isWaitingSender} from '../reports/senders';
-import type {Matter} from '../reports/formats/report-maker';
-import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
 import {findLackingMembers} from './lacking-entries';
@@ -28,13 +28,13 @@ import type {OutdatedMark} from './outdated-marks';
 import {countingChecksum, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
-export function findMarkingMatters(grades: ClassGrades): readonly Matter[] {
+export function findMarkingItems(grades: ClassGrades): readonly Item[] {
   return [...findUnmarked(grades), ...asRepeated(findUnsettledMarks(grades))];
 }
 
-export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
+export function findUnsettledMarks(grades: ClassGrades): readonly Item[] {
   const outdated = findOutdatedMarks(grades);
-  const listItems = (cause: OutdatedMark['cause']): readonly MatterItem[] => {
+  const listItems = (cause: OutdatedMark['cause']): readonly Subject[] => {
     const marks = outdated.filter(mark => mark.cause === cause);
     return [...Map.groupBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
       .map(own => describeOutdatedRow(grades, own));
@@ -43,18 +43,17 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
   const advice = 'change or keep them with course open, or in a new sheet';
   return [
     ...findDisputedMarks(grades),
-    ...listingMatter(`These marks still count, but were given on another submission (${advice})`,
+    ...listingItem(`These marks still count, but were given on another submission (${advice})`,
       listItems('other submission'),
-      ['grade has marks from another submission', 'grades have marks from another submission'],
-      IN_TEXT),
-    ...listingMatter(`These marks now take a lab or a column above its maximum (${advice})`,
+      'stale-mark'),
+    ...listingItem(`These marks now take a lab or a column above its maximum (${advice})`,
       [...listItems('above maximum'), ...excess],
-      ['grade has gone above the maximum', 'grades have gone above the maximum'], IN_TEXT),
+      'above-maximum'),
   ];
 }
 
 /** Lists a bonus that was entered twice, and marks in a column whose maximum was lowered since. */
-function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly MatterItem[] {
+function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly Subject[] {
   const {submission, columns = []} = grade;
   const doubled = grades.labs.flatMap(({lab, pointsMost}) => {
     const points = settledPoints(grade, lab) ?? 0;
@@ -65,13 +64,13 @@ function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly
   });
   const lowered = columns.filter(({points, pointsMost}) => points > pointsMost).map(column => {
     const why = `${oneLine(column.title)} is ${column.points} of ${column.pointsMost}`;
-    return {shown: `${label} (${why}, and cannot be kept)`, submission};
+    return {shown: `${label} (${why}, and cannot be kept)`, submission, labs: ALL_LABS};
   });
   return [...doubled, ...lowered];
 }
 
 /** @param marks those of one student in one lab. */
-function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]): MatterItem {
+function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]): Subject {
   const {lab, student: {grade, label}} = marks[0]!;
   const words = marks.map(({kind, column: name, text, points}) => {
     if (kind === 'use') return `${KIND_WORDS.use} ${quoteValue({text, points})}`;
@@ -85,13 +84,13 @@ function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]
   return {shown, submission: grade.submission, labs: [lab]};
 }
 
-export function findUnmarked(grades: ClassGrades): readonly Matter[] {
+export function findUnmarked(grades: ClassGrades): readonly Item[] {
   const ofLabs = grades.labs
     .flatMap(({lab}) => [...findGroupGaps(grades, lab), ...findRubricGaps(grades, lab)]);
   return [...findColumnGaps(grades), ...ofLabs];
 }
 
-function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
+function findGroupGaps(grades: ClassGrades, lab: number): readonly Item[] {
   const items = findLackingMembers(grades, lab).flatMap(({member, entries}) => {
     const {grade, label, person} = member;
     const ids = entries.map(({id}) => id).sort();
@@ -101,13 +100,13 @@ function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
     const open = findOpen({kind: 'lacking', people: [person], lab, facts: ids, former}, grades);
     return open === undefined ? [] : {shown, submission: grade.submission, labs: [lab], ...open};
   });
-  return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
+  return listingItem(`In lab ${lab}, these students lack entries that their group has (give ` +
     `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
-  ['student lacks entries of their group', 'students lack entries of their group'], IN_TEXT);
+  'unmarked').map(matter => ({...matter, topic: 'all that the group has'}));
 }
 
 /** Leaves out the students who are listed for a column. */
-function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
+function findRubricGaps(grades: ClassGrades, lab: number): readonly Item[] {
   const {entries} = grades;
   if (entries.rubric(lab).every(item => entries.usersOf(item).length === 0)) return [];
   const marked = new MarkedLab({grades, lab, readFiles: () => undefined});
@@ -129,8 +128,8 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
   const text = `${headline}, whose rubric is in use (mark them with course open): ${
     nameBySection(unmarked)}`;
-  const submissions = listSubmissions(unmarked);
-  return [{text, remedy: IN_TEXT, headline, ...open, labs: [lab], submissions}];
+  const about = listSubjects(unmarked, [lab]);
+  return [{kind: 'unmarked', topic: 'the rubric', labs: [lab], about, text, ...open}];
 }
 
 /** Each upload counts once and has no name, so the reveal of names or teams changes nothing. */
@@ -145,7 +144,7 @@ function listChecksums(
 }
 
 /** A column has been begun once anybody has a mark in it. */
-function findColumnGaps(grades: ClassGrades): readonly Matter[] {
+function findColumnGaps(grades: ClassGrades): readonly Item[] {
   const rows = listClassRows(grades);
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
     const lab = grades.run.policy.columns?.[name]?.lab;
@@ -160,8 +159,9 @@ function findColumnGaps(grades: ClassGrades): readonly Matter[] {
     const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${column}`;
     const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
       `open or course sheet): ${nameBySection(unmarked)}`;
-    const matter = {text, remedy: IN_TEXT, headline, submissions: listSubmissions(unmarked)};
-    return lab === undefined ? matter : {...matter, labs: [lab]};
+    const labs = lab === undefined ? ALL_LABS : [lab];
+    const about = listSubjects(unmarked, labs);
+    return {kind: 'unmarked', topic: `"${oneLine(title)}"`, labs, about, text} as const;
   });
 }
 
@@ -174,7 +174,7 @@ function nameBySection(students: readonly SheetStudent[]): string {
   }).join('; ');
 }
 
-export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
+export function findDisputedMarks(grades: ClassGrades): readonly Item[] {
   const {removed} = grades.people;
   const {columns = {}} = grades.run.policy;
   const repeatsTwin = (entry: Entry): boolean => entry.kind === 'item' &&
@@ -196,9 +196,10 @@ export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
   const inSheet = isInSheet ? `, or in a new sheet for lab ${labs.join(', ')}` : '';
   const text = `${headline}, and only one value counts (settle it with course open${inSheet}): ${
     nameList(disputes.map(entry => describeDispute(grades, entry)))}`;
-  return [{text, remedy: IN_TEXT, headline, labs, submissions: listSubmissions(students)}];
+  return [{kind: 'disputed', labs, about: listSubjects(students, labs), text}];
 }
 
-function listSubmissions(students: readonly SheetStudent[]): readonly (readonly string[])[] {
-  return [...new Set(students.map(({grade}) => grade.submission))].map(name => [name]);
+function listSubjects(students: readonly SheetStudent[], labs: ItemLabs): readonly Subject[] {
+  return [...new Set(students.map(({grade}) => grade.submission))]
+    .map(submission => ({submission, labs}));
 }

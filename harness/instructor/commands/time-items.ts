@@ -1,7 +1,7 @@
 /**
  * Lists the work whose points wait for a hand-in time, and says how to give one.
  *
- * Read next: points/undated-work.ts; result-matters.ts, which collects all matters.
+ * Read next: points/undated-work.ts; result-items.ts, which collects all matters.
  */
 import type {Grade} from '../model/grade';
 import {coveredTime} from '../model/lateness';
@@ -9,11 +9,11 @@ import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
 import {isAnonymous} from '../reports/anonymous-view';
-import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, withTeam} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import {listingItem, withTeam} from '../reports/items/make';
 import {nameTimesRoster} from '../reports/times-roster';
 
-export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
+export function findUndatedWork(grades: ClassGrades): readonly Item[] {
   const waiting = grades.grades.flatMap(grade =>
     (grade.awaitingTime ?? []).map(lab => ({grade, lab})));
   const byLab = Map.groupBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
@@ -25,8 +25,8 @@ export function findUndatedWork(grades: ClassGrades): readonly Matter[] {
     });
     const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${
       adviseOnTimes(lab, own.map(({grade}) => grade), grades)}. Waiting`;
-    return listingMatter(what, items,
-      ['submission waits for its time', 'submissions wait for their times'], IN_TEXT);
+    return listingItem(what, items,
+      'no-time');
   });
 }
 

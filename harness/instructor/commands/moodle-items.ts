@@ -18,9 +18,9 @@ import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {UNNUMBERED} from '../reports/formats/feedback-zip';
-import type {Matter} from '../reports/formats/report-maker';
-import {asHarmless, listingMatter, offerConfirmation, withTeam} from '../reports/matters';
-import type {CountedWords} from '../reports/matters';
+import type {Item} from '../reports/items/item';
+import type {ItemKind} from '../reports/items/kinds';
+import {asHarmless, listingItem, offerConfirmation, withTeam} from '../reports/items/make';
 
 /** A grade in the lab, with the worksheet's row of one of its students. */
 interface GradedRow {
@@ -29,17 +29,17 @@ interface GradedRow {
 }
 
 interface Listing {
-  readonly kind: string;
+  readonly confirmsAs: string;
   readonly what: string;
-  readonly words: CountedWords;
+  readonly kind: ItemKind;
   readonly remedy: string;
   readonly rows: readonly GradedRow[];
 }
 
-export function findMoodleMatters(grades: ClassGrades): readonly Matter[] {
+export function findMoodleItems(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
     const newest = listWorksheets(grades.acts, lab).at(-1);
-    return newest === undefined ? [] : new WorksheetCheck(grades, lab, newest).findMatters();
+    return newest === undefined ? [] : new WorksheetCheck(grades, lab, newest).findItems();
   });
 }
 
@@ -59,7 +59,7 @@ class WorksheetCheck {
         .map(entry => ({grade, entry})));
   }
 
-  findMatters(): readonly Matter[] {
+  findItems(): readonly Item[] {
     const {policy} = this.grades.run;
     const ofColumn = [...this.findTie(), ...this.findOtherDate()];
     const ofWork = [...this.findDrafts(), ...this.findDefaultGroup()];
@@ -72,7 +72,7 @@ class WorksheetCheck {
     ];
   }
 
-  private findTie(): readonly Matter[] {
+  private findTie(): readonly Item[] {
     const {commonestDates} = this.newest;
     if (commonestDates.length < 2) return [];
     const dates = commonestDates.map(date => momentInWords(date));
@@ -80,11 +80,11 @@ class WorksheetCheck {
       text: `In Moodle's worksheet for lab ${this.lab}, several due dates are equally common, so ` +
         `none of them counts as an extension: ${dates.join('; ')}`,
       remedy: `If a student has one of them as an extension, ${this.howToExtend()}`,
-      headline: `${commonestDates.length} due dates are equally common in Moodle`,
+      kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['tie', commonestDates]});
   }
 
-  private findOtherDate(): readonly Matter[] {
+  private findOtherDate(): readonly Item[] {
     const [commonest, ...others] = this.newest.commonestDates;
     if (commonest === undefined || others.length > 0) return [];
     const own = dueDatesIn(this.grades.run.policy, this.lab);
@@ -93,38 +93,38 @@ class WorksheetCheck {
       text: `In Moodle's worksheet, lab ${this.lab} is due ${momentInWords(commonest)} for most ` +
         `students, but the course's date counts: ${momentInWords(own[0]!)}`,
       remedy: 'Correct the date that is wrong, or the time zone in your Moodle profile',
-      headline: '1 due date differs between Moodle and the course',
+      kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['other date', commonest, own]});
   }
 
-  private findUnread(): readonly Matter[] {
+  private findUnread(): readonly Item[] {
     return this.list({
       what: `These are late for lab ${this.lab}, and may have an extension in Moodle, because ` +
         'their "Status" or "Due date" in its worksheet is missing or cannot be read',
-      kind: 'unread status',
-      words: ['late submission has an unread status', 'late submissions have an unread status'],
+      kind: 'lateness-differs',
+      confirmsAs: 'unread status',
       remedy: `Set Moodle's language to English, download the worksheet again, and ${
         this.howToGiveWorksheet()}`,
       rows: this.rows.filter(({grade, entry}) => entry.isUnread && this.isLate(grade)),
     });
   }
 
-  private findDisagreements(): readonly Matter[] {
+  private findDisagreements(): readonly Item[] {
     const cause = 'A likely cause is the time zone in your Moodle profile, because the worksheet ' +
       'has its times in that zone. Set it to the course\'s zone, and grade the download again ' +
       'with a new worksheet. Another cause is a due date that differs between the two';
     return [
       ...this.list({
         what: `Late for lab ${this.lab} here, but on time in Moodle`,
-        kind: 'late only here',
-        words: ['submission is late only here', 'submissions are late only here'],
+        kind: 'lateness-differs',
+        confirmsAs: 'late only here',
         remedy: cause,
         rows: this.rows.filter(row => this.isLateOnlyHere(row)),
       }),
       ...this.list({
         what: `On time for lab ${this.lab} here, but late in Moodle`,
-        kind: 'late only in Moodle',
-        words: ['submission is late only in Moodle', 'submissions are late only in Moodle'],
+        kind: 'lateness-differs',
+        confirmsAs: 'late only in Moodle',
         remedy: cause,
         rows: this.rows.filter(row => this.isLateOnlyInMoodle(row)),
       }),
@@ -153,14 +153,14 @@ class WorksheetCheck {
     return Date.parse(entry.submittedAt) <= lastMomentMs(dueAt, policy);
   }
 
-  private findRefunds(): readonly Matter[] {
+  private findRefunds(): readonly Item[] {
     const hasAdjustment = ({adjustments = []}: Grade): boolean => adjustments
       .some(({lab, points, isRubric}) => lab === this.lab && points > 0 && isRubric !== true);
     return this.list({
       what: `These have an extension from Moodle for lab ${this.lab}, and also an adjustment, ` +
         'which may have been a refund of the late penalty',
-      kind: 'refunded twice',
-      words: ['student may be refunded twice', 'students may be refunded twice'],
+      kind: 'refunded-twice',
+      confirmsAs: 'refunded twice',
       remedy: 'If it was a refund, take it back with: course undo NUMBER (course history lists ' +
         'the numbers)',
       rows: this.rows.filter(({grade}) =>
@@ -169,41 +169,41 @@ class WorksheetCheck {
   }
 
   /** One worksheet may have been given for several labs, and its extensions be for the last. */
-  private findBorrowedDates(): readonly Matter[] {
+  private findBorrowedDates(): readonly Item[] {
     const dueMs = (lab: number): number => Date.parse(this.grades.run.policy.labs[lab]?.due ?? '');
     const later = this.newest.labs.find(lab => dueMs(lab) > dueMs(this.lab));
     if (later === undefined) return [];
     return this.list({
       what: `One worksheet was given for labs ${this.lab} and ${later}, which have different due ` +
         `dates. Its extensions also count in lab ${this.lab} for`,
-      kind: 'extension of another lab',
-      words: ['extension may be for another lab', 'extensions may be for another lab'],
+      kind: 'lateness-differs',
+      confirmsAs: 'extension of another lab',
       remedy: `Grade lab ${this.lab} by itself, with its own worksheet`,
       rows: this.rows.filter(({grade}) => this.findOwnDate(grade)?.isFromMoodle === true),
     });
   }
 
-  private findDrafts(): readonly Matter[] {
+  private findDrafts(): readonly Item[] {
     const ifUnwanted = canConfirm(this.grades)
       ? `run: course withdraw STUDENT ${this.lab}` : 'override its points in the policy';
     return this.list({
       what: `Graded in lab ${this.lab}, but in Moodle only a draft that was never submitted`,
       kind: 'draft',
-      words: ['submission is only a draft', 'submissions are only drafts'],
+      confirmsAs: 'draft',
       remedy: `If a draft should not count, ${ifUnwanted}`,
       rows: this.rows.filter(({entry}) => entry.isDraft),
     });
   }
 
-  /** With declared teams, team-matters.ts lists such a submission. */
-  private findDefaultGroup(): readonly Matter[] {
+  /** With declared teams, team-items.ts lists such a submission. */
+  private findDefaultGroup(): readonly Item[] {
     if (this.grades.people.teams.isDeclared(this.lab)) return [];
     const rows = this.rows.filter(({grade}) => this.isOfDefaultGroup(grade));
     return this.list({
       what: 'Moodle shares one submission among all students without a group, so they all get ' +
         `its points in lab ${this.lab}`,
-      kind: 'default group',
-      words: ['submission counts for all without a group', 'submissions count for all without one'],
+      kind: 'team-differs',
+      confirmsAs: 'default group',
       remedy: 'Find out whose work it is, and adjust the points of the others',
       rows: rows.length > 1 ? rows : [],
     });
@@ -217,19 +217,19 @@ class WorksheetCheck {
     return UNNUMBERED.test(counting?.submission ?? '');
   }
 
-  private list({kind, what, words, remedy, rows}: Listing): readonly Matter[] {
+  private list({kind, confirmsAs, what, remedy, rows}: Listing): readonly Item[] {
     const items = rows
       .map(({grade: {submission}}) => withTeam({submission, labs: [this.lab]}, this.grades));
     const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
     const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();
-    return listingMatter(what, items, words, remedy)
-      .flatMap(matter => this.confirmable(matter, {kind, people, facts}));
+    return listingItem(what, items, kind, remedy)
+      .flatMap(item => this.confirmable(item, {kind: confirmsAs, people, facts}));
   }
 
-  private confirmable(matter: Matter, doubt: Doubt): readonly Matter[] {
-    const ofLab = {...matter, labs: [this.lab]};
+  private confirmable(item: Item, doubt: Doubt): readonly Item[] {
+    const ofLab = {...item, labs: [this.lab]};
     if (!canConfirm(this.grades)) return [ofLab];
-    const remedy = `${matter.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
+    const remedy = `${item.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
     return offerConfirmation({...ofLab, remedy}, {...doubt, lab: this.lab}, this.grades);
   }
 

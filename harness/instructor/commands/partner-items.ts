@@ -2,7 +2,7 @@
  * Lists the partners who may share too much, or too little.
  *
  * Promises: no points change, because the kit cannot know what was meant.
- * Read next: points/reach.ts; guess-matters.ts, which collects these.
+ * Read next: points/reach.ts; guess-items.ts, which collects these.
  */
 import {checksumOf} from '../../submission/checksum';
 import type {HandIn} from '../journal/hand-ins';
@@ -12,34 +12,35 @@ import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {adviseConfirming} from '../points/confirmations';
 import type {Grant} from '../points/reach';
-import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed} from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item, Subject} from '../reports/items/item';
+import {listingItem, unlessConfirmed} from '../reports/items/make';
 import {countedChecksum, findRivalUploads} from './rival-uploads';
 
-export function findPartnerMatters(grades: ClassGrades): readonly Matter[] {
+export function findPartnerItems(grades: ClassGrades): readonly Item[] {
   return [...findUnnamed(grades), ...findRivalUploads(grades), ...findPartnersApart(grades)];
 }
 
-function findUnnamed({reach, gradeOf, standingOf}: ClassGrades): readonly Matter[] {
-  const listItems = (isOfChangedTeam: boolean): readonly MatterItem[] =>
+function findUnnamed({reach, gradeOf, standingOf}: ClassGrades): readonly Item[] {
+  const listItems = (isOfChangedTeam: boolean): readonly Subject[] =>
     reach.listUnnamed()
       .filter(({grant}) => grant.isOfChangedTeam === isOfChangedTeam)
       .flatMap(({grant, unnamed}) => unnamed.flatMap(person => {
         const grade = gradeOf(person);
         if (grade === undefined) return [];
         const label = studentLabel(person, standingOf(grade).names);
-        return {shown: `${label} (${describeGrant(grant)})`, submission: grade.submission};
+        return {shown: `${label} (${describeGrant(grant)})`, submission: grade.submission,
+          labs: ALL_LABS};
       }));
   return [
-    ...listingMatter('An entry in the policy\'s students also reaches these partners (add ' +
+    ...listingItem('An entry in the policy\'s students also reaches these partners (add ' +
       '"alone": true to it, or if it is meant for both, give the partner the same entry)',
     listItems(false),
-    ['partner shares another student\'s entry', 'partners share others\' entries'], IN_TEXT),
-    ...listingMatter('An entry in the policy\'s students names a team whose members have ' +
+    'entry-reach'),
+    ...listingItem('An entry in the policy\'s students names a team whose members have ' +
       'changed, and it reaches these students (name the students whom you mean by their ids)',
     listItems(true),
-    ['student has a changed team\'s entry', 'students have changed teams\' entries'], IN_TEXT),
+    'entry-reach'),
   ];
 }
 
@@ -51,7 +52,7 @@ function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant
 }
 
 /** Finds the students who stay on a shared submission, while a partner's own one counts for her. */
-function findPartnersApart(grades: ClassGrades): readonly Matter[] {
+function findPartnersApart(grades: ClassGrades): readonly Item[] {
   const describe = (person: Person, lab: number): string => {
     const grade = grades.gradeOf(person)!;
     const label = studentLabel(person, grades.standingOf(grade).names);
@@ -66,10 +67,10 @@ function findPartnersApart(grades: ClassGrades): readonly Matter[] {
       return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
     });
   }));
-  return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
+  return listingItem('These students stay on a shared submission, while their partner\'s own ' +
     'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2' +
     `${adviseConfirming('otherwise', grades)})`, items,
-  ['student lacks a partner\'s submission', 'students lack a partner\'s submission'], IN_TEXT);
+  'other-attempt');
 }
 
 /** Lists the co-owners of her counted submission who have other points from work that she lacks. */

@@ -2,7 +2,7 @@
  * Lists the times, settings, changes and points that may not count as staff meant them to.
  *
  * Promises: no points change. A matter stays until staff correct or confirm it.
- * Read next: points/doubtful-times.ts; course-matters.ts, which collects all matters.
+ * Read next: points/doubtful-times.ts; course-items.ts, which collects all matters.
  */
 import path from 'node:path';
 import {countOf} from '../../report/markup';
@@ -17,26 +17,26 @@ import type {DoubtfulTime} from '../points/doubtful-times';
 import {findLateInputs} from '../points/late-inputs';
 import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
-import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter, unlessConfirmed, withTeam} from '../reports/matters';
-import type {MatterItem} from '../reports/matters';
-import {findPartnerMatters} from './partner-matters';
-import {findLoneSections} from './section-matters';
+import {ALL_LABS} from '../reports/items/item';
+import type {Item, Subject} from '../reports/items/item';
+import {listingItem, unlessConfirmed, withTeam} from '../reports/items/make';
+import {findPartnerItems} from './partner-items';
+import {findLoneSections} from './section-items';
 import {findWrongUploads} from './wrong-uploads';
 
-export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
+export function findGuessItems(grades: ClassGrades): readonly Item[] {
   return [
-    ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
+    ...findGivenTimeItems(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
-    ...findLateInputMatters(grades),
-    ...findMissingLab7Matters(grades), ...findSuppliedWorkMatters(grades),
-    ...findPartnerMatters(grades), ...findWrongUploads(grades),
+    ...findLateInputItems(grades),
+    ...findMissingLab7Items(grades), ...findSuppliedWorkItems(grades),
+    ...findPartnerItems(grades), ...findWrongUploads(grades),
   ];
 }
 
-function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
+function findGivenTimeItems(grades: ClassGrades): readonly Item[] {
   const times = findDoubtfulTimes(grades);
-  const listItems = (doubt: DoubtfulTime['doubt']): readonly MatterItem[] =>
+  const listItems = (doubt: DoubtfulTime['doubt']): readonly Subject[] =>
     times.filter(time => time.doubt === doubt).flatMap(({submission, lab, submittedAt}) => {
       const shown = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
       const item = {shown, submission, labs: [lab]};
@@ -45,39 +45,38 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
     });
   const ifRight = adviseConfirming('if they are right,', grades);
   return [
-    ...listingMatter('These new files were given the time of an earlier submission, so the ' +
+    ...listingItem('These new files were given the time of an earlier submission, so the ' +
       'roster may be an old one (grade them again with a time of their own; if you repaired ' +
       'them, add a second to the time, or withdraw the earlier files)', listItems('reused'),
-    ['submission has the time of an earlier one', 'submissions have the time of earlier ones'],
-    IN_TEXT),
-    ...listingMatter('These times are over half a year from the due date (write them as ' +
+    'odd-time'),
+    ...listingItem('These times are over half a year from the due date (write them as ' +
       `2026-11-30 23:59 in the roster, and grade again${ifRight})`, listItems('other semester'),
-    ['time is far from its due date', 'times are far from their due dates'], IN_TEXT),
+    'odd-time'),
   ];
 }
 
-function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
+function findLateInputItems(grades: ClassGrades): readonly Item[] {
   const items = findLateInputs(grades).map(({submission, lab}) =>
     withTeam({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}, grades));
-  return listingMatter('These labs were tested with an earlier lab\'s file that changed after ' +
+  return listingItem('These labs were tested with an earlier lab\'s file that changed after ' +
     'the deadline, but that change cost no late penalty (also grade the submission as it was ' +
     'before the change, or give this one a single time for all labs)', items,
-  ['submission may have late work for free', 'submissions may have late work for free'], IN_TEXT);
+  'late-input');
 }
 
-function findMissingLab7Matters(grades: ClassGrades): readonly Matter[] {
+function findMissingLab7Items(grades: ClassGrades): readonly Item[] {
   const items = findMissingLab7(grades).flatMap(({submission, lab, checksum, fact}) => {
     const item = {shown: `${submission} (lab ${lab}, ${fact})`, submission, labs: [lab]};
     return unlessConfirmed(item, {kind: 'without lab 7', facts: [checksum]}, grades);
   });
-  return listingMatter('The policy counts lab 7, but these submissions lack it, so tests with ' +
+  return listingItem('The policy counts lab 7, but these submissions lack it, so tests with ' +
     'snapshots may fail correct work and call it unsafe (if the students\' copy has no lab 7, ' +
     'put "7": {"points": 0} into the policy\'s "labs", do the same for any other lab that it ' +
     `lacks, and grade again${adviseConfirming('otherwise', grades)})`, items,
-  ['submission lacks lab 7', 'submissions lack lab 7'], IN_TEXT);
+  'without-lab-7');
 }
 
-function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
+function findSuppliedWorkItems(grades: ClassGrades): readonly Item[] {
   const items = findSuppliedWork(grades).map(work => {
     const {submission, checksum, lab, part, files, gain, notRerunCount, changedCount} = work;
     const facts = [`lab ${lab}${part}`, ...files];
@@ -92,20 +91,20 @@ function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
     const shown = `${submission} (${facts.join(', ')})`;
     return withTeam({shown, submission, labs: [lab]}, grades);
   });
-  return listingMatter('These labs have code in a broken earlier lab\'s file, so points won on ' +
+  return listingItem('These labs have code in a broken earlier lab\'s file, so points won on ' +
     'stand-ins may be unearned, and failures may not be the lab\'s fault (read the files in ' +
     'hand-ins/CHECKSUM/, then run course adjust with 0 or a correction, and put the checksum in ' +
     'the reason; without a course, give an override in the policy)', items,
-  ['score may be too high or too low', 'scores may be too high or too low'], IN_TEXT);
+  'stand-in-points');
 }
 
-function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {
+function findRepeatedSettings(policyFile: string | undefined): readonly Item[] {
   if (policyFile === undefined) return [];
   try {
     const names = findRepeatedNames(readGivenFile(policyFile, 'json'));
-    return listingMatter(`${path.basename(policyFile)} has these settings twice, and only the ` +
-      'last one counts (join them)', names.map(shown => ({shown})),
-    ['setting is written twice', 'settings are written twice'], IN_TEXT);
+    return listingItem(`${path.basename(policyFile)} has these settings twice, and only the ` +
+      'last one counts (join them)', names.map(shown => ({shown, labs: ALL_LABS})),
+    'settings');
   } catch (error) {
     // The results keep their policy after its file is gone or broken.
     if (error instanceof UnreadableFile || error instanceof JsonMistake) return [];
@@ -113,23 +112,22 @@ function findRepeatedSettings(policyFile: string | undefined): readonly Matter[]
   }
 }
 
-function findOverruledEntries({reach}: ClassGrades): readonly Matter[] {
-  const items = reach.listOverruled().map(shown => ({shown}));
-  return listingMatter('In the policy\'s students, another entry for the same student or group ' +
+function findOverruledEntries({reach}: ClassGrades): readonly Item[] {
+  const items = reach.listOverruled().map(shown => ({shown, labs: ALL_LABS}));
+  return listingItem('In the policy\'s students, another entry for the same student or group ' +
     'overrules these (join them)', items,
-  ['entry of the policy is overruled', 'entries of the policy are overruled'], IN_TEXT);
+  'settings');
 }
 
-function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
+function findOwnerlessChanges({acts, people}: ClassGrades): readonly Item[] {
   const items = acts
     .filter(act => isFromAdjust(act) || ['extend', 'excuse', 'mark', 'edit'].includes(act.type))
     .flatMap(namedStudents)
     .filter(who => who.checksum !== undefined || people.anonymity.isPseudonym(who.submission))
     .filter(who => people.find(who).length === 0)
-    .map(({submission}) => ({shown: submission}));
-  return listingMatter('The marks, extensions or excuses of these anonymous submissions reach ' +
+    .map(({submission}) => ({shown: submission, labs: ALL_LABS}));
+  return listingItem('The marks, extensions or excuses of these anonymous submissions reach ' +
     'nobody, because their files do not identify one student (undo those changes, and enter them ' +
     'under the real names)', items,
-  ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes'],
-  IN_TEXT);
+  'ownerless');
 }
