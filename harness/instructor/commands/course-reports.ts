@@ -32,6 +32,7 @@ import {gradebookPoints} from '../model/grade';
 import {worthOf} from '../model/policy';
 import {naming} from '../people/name-list';
 import {ALL_LABS} from '../reports/items/item';
+import {withJoinedLabs} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
 import {asHarmless, asRepeated, joinedItem} from '../reports/items/make';
 import {describeItem} from '../reports/items/wording';
@@ -81,7 +82,8 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
 
 /** Lists all that `course status` and the class page have, and that the last line counts. */
 export function findAllItems(course: CourseFolder, grades: ClassGrades): readonly Item[] {
-  return [...reportedCourse(course).findItems(grades), ...findFlagItems(grades)];
+  const items = [...reportedCourse(course).findItems(grades), ...findFlagItems(grades)];
+  return withJoinedLabs(items, grades);
 }
 
 function findGradebookItems(
@@ -260,7 +262,7 @@ export class CourseChange {
     for (const note of naming(others, grades.others)) this.say(note);
     const pairs = pairStudents(this.before, pointsByStudent(grades));
     const findUpload = this.course.settings.moodle ? findDirectUpload : findUploadFiles;
-    const upload = findUpload(outFolder, outShown, latest, listMovedLabs(pairs, grades));
+    const upload = findUpload(this.reporting, latest, listMovedLabs(pairs, grades));
     if (saysUpload(items, upload)) this.recordAdvisedLabs(latest);
     const advice = adviseInCourse(items, upload, outShown);
     const next = [advice, ...adviseOtherFeedback(pairs, grades, outFolder)].join('. ');

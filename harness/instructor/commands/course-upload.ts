@@ -1,7 +1,7 @@
 /**
  * `flotilla course upload`: sends a lab's grades and pages to Moodle, and reads them back.
  *
- * Promises: it sends nothing while an item can change a grade, and nothing that it has not shown.
+ * Promises: it sends no grade that an item can change, and nothing that it has not shown.
  * Read next: moodle/upload.ts; upload-advice.ts.
  */
 import {leave, print} from '../../cli/leave';
@@ -23,7 +23,9 @@ import {hasOtherPoints, LabUpload} from '../moodle/upload';
 import type {Comparison, Row} from '../moodle/upload';
 import type {ClassGrades} from '../points/class-grades';
 import {studentPage} from '../reports/html/html-report';
-import {countDoubts, listDoubts} from '../reports/items/withholding';
+import {findWithheld} from '../reports/items/changed-students';
+import type {Item} from '../reports/items/item';
+import {countDoubts} from '../reports/items/withholding';
 import {describeItem} from '../reports/items/wording';
 import {areReportsBehind} from '../reports/report-stamp';
 import {retryWhileInUse} from '../reports/reports-lock';
@@ -31,7 +33,6 @@ import {refuseUngraded, reportCourse} from './course-report';
 import {findAllItems, reportedCourse} from './course-reports';
 import {labsAsked} from './grade-options';
 import {isConfirmed} from './run-checks';
-import {listDecidingLabs} from './upload-files';
 
 interface UploadOptions extends CourseOption {
   readonly dryRun?: boolean;
@@ -55,10 +56,8 @@ export async function courseUploadCommand(lab: string, options: UploadOptions): 
 
 /** Returns the exit code: 1 if a grade in Moodle still differs. @throws WrongUse */
 export async function uploadCourse(course: CourseFolder, request: UploadRequest): Promise<number> {
-  const {upload, journal, grades, lab, title} = await prepareUpload(course, request);
+  const {upload, journal, grades, lab, title, doubts} = await prepareUpload(course, request);
   const {dryRun = false, yes = false, ask} = request;
-  const doubts = listDoubts(findAllItems(course, grades), listDecidingLabs(grades, lab))
-    .filter(({file}) => file === undefined);
   print(...doubts.map(describeItem));
   const withheld = `${countDoubts(doubts)}, so nothing is sent. Settle that first`;
   if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
@@ -92,6 +91,7 @@ export async function uploadCourse(course: CourseFolder, request: UploadRequest)
 /** @throws WrongUse */
 async function prepareUpload(course: CourseFolder, request: UploadRequest): Promise<{
   upload: LabUpload; journal: CourseJournal; grades: ClassGrades; lab: number; title: string;
+  doubts: readonly Item[];
 }> {
   const [lab, ...others] = labsAsked(labNamesIn(request.lab));
   if (lab === undefined || others.length > 0) throw new WrongUse('upload one lab at a time');
@@ -107,12 +107,20 @@ async function prepareUpload(course: CourseFolder, request: UploadRequest): Prom
   if (isBehind && request.dryRun !== true) reportCourse(course);
   const grades = journal.currentGrades();
   const context = {course: reportedCourse(course)};
+  const {ofLab, itemsByGrade} = findWithheld(findAllItems(course, grades), grades, lab.number);
   const upload = new LabUpload(assignment, {
     grades, lab: lab.number,
+    findWait: grade => describeWait(itemsByGrade.get(grade) ?? []),
     makePage: grade => Buffer.from(studentPage(grades.whole(grade), grades.run.kit, context)),
     record: lines => retryWhileInUse(() => journal.recordGiven(lines)),
   });
-  return {upload, journal, grades, lab: lab.number, title: assignment.shown};
+  return {upload, journal, grades, lab: lab.number, title: assignment.shown, doubts: ofLab};
+}
+
+function describeWait(items: readonly Item[]): string | undefined {
+  if (items.length === 0) return undefined;
+  const kinds = [...new Set(items.map(({kind}) => kind))];
+  return `that can still change, so see: ${kinds.map(kind => `course status ${kind}`).join(', ')}`;
 }
 
 function isDue({step}: Row): boolean {

@@ -32,6 +32,7 @@ import {OPEN_SEEDS} from './grade-options';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
 import {compare} from '../reports/compare';
+import {withJoinedLabs} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
 import {listDoubts} from '../reports/items/withholding';
 import {itemTexts} from '../reports/items/wording';
@@ -69,7 +70,7 @@ export function report(
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);
   const told = findResultItems(classGrades);
-  // A course prints the repeated matters at its end.
+  // A course prints the repeated items at its end.
   const items = reporting.files.course === undefined
     ? [...findUngraded(classGrades), ...told] : told.filter(({isRepeated}) => !isRepeated);
   for (const line of [...itemTexts(items), ...notesOnFailures(classGrades)]) say(line);
@@ -143,14 +144,14 @@ export function nameGradesFile(outFolder: string, doubts: readonly Item[] = []):
   return adviseWithoutCourse(doubts, file, {isGradebook: gradebook !== undefined});
 }
 
-/** Returns the matters that can change a grade in the written results of a run without a course. */
+/** Returns the items that can change a grade in the written results of a run without a course. */
 export function findOpenDoubts(grades: ClassGrades, reporting: Reporting): readonly Item[] {
   if (grades.run.shard !== undefined) return [];
-  const {labs} = findUploadFiles(reporting.outFolder, reporting.outShown, grades) ?? {};
-  return listDoubts([...findItems(grades, reporting), ...findFlagItems(grades)], labs);
+  const items = withJoinedLabs([...findItems(grades, reporting), ...findFlagItems(grades)], grades);
+  return listDoubts(items, findUploadFiles(reporting, grades));
 }
 
-/** Only a course can confirm a matter, so these have no codes. */
+/** Only a course can confirm an item, so these have no codes. */
 function findItems(grades: ClassGrades, reporting: Reporting): readonly Item[] {
   return [
     ...findUngraded(grades), ...findCommonItems(new Findings(reporting.outFolder), grades),

@@ -11,13 +11,13 @@ import type {UploadFiles} from './upload-files';
 
 export function saysUpload(items: readonly Item[], upload: UploadFiles | undefined): boolean {
   if (upload === undefined || upload.instead !== undefined) return false;
-  return listDoubts(items, upload.labs).length === 0;
+  return listDoubts(items, upload).length === 0;
 }
 
 export function adviseInCourse(
   items: readonly Item[], upload: UploadFiles | undefined, outShown: string,
 ): string {
-  const doubts = listDoubts(items, upload?.labs);
+  const doubts = listDoubts(items, upload);
   const check = `${countDoubts(doubts)}. Check course status`;
   if (upload !== undefined && upload.instead === undefined) {
     const verb = saysUpload(items, upload) ? 'Upload' : `${check} before you upload`;

@@ -9,32 +9,38 @@
 import {counted} from '../../world/text-layout';
 import {findAskedLabs} from '../journal/given';
 import {listWorksheets} from '../journal/worksheets';
-import {lateRuleFrom} from '../model/late-rule';
-import {coveredTime} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
+import {isTotal} from '../reports/formats/match-students';
 import {lacksColumn} from '../reports/formats/moodle-import';
 import {REOPENED_ROW} from '../reports/formats/moodle-states';
+import type {GradePart} from '../reports/formats/report-maker';
+import type {UploadFile} from '../reports/items/item';
+import type {UploadScope} from '../reports/items/withholding';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import type {UploadNote} from '../reports/upload-note';
+import type {Reporting} from './grade-reporting';
 
-export interface UploadFiles {
+type Results = Pick<Reporting, 'outFolder' | 'outShown' | 'files'>;
+
+export interface UploadFiles extends UploadScope {
   /** These words follow "Upload". */
   readonly shown: string;
-  /** The labs that decide the points in the files. The default is all. */
-  readonly labs?: readonly number[];
   /** This sentence replaces the advice to upload, if a worksheet must be filled in first. */
   readonly instead?: string;
 }
 
 /** @param movedLabs are the labs in which this command has moved points. */
 export function findUploadFiles(
-  outFolder: string, outShown: string, grades: ClassGrades, movedLabs: readonly number[] = [],
+  {outFolder, outShown, files: {canvas}}: Results, grades: ClassGrades,
+  movedLabs: readonly number[] = [],
 ): UploadFiles | undefined {
   const note = readUploadNote(outFolder);
   const zipLabs = note[FEEDBACK_FILE]?.labs;
   const zip = zipLabs && `${outShown}/${FEEDBACK_FILE} (${nameLabs(zipLabs)})`;
+  const withZip = (file: UploadFile): readonly UploadFile[] =>
+    (zip === undefined ? [file] : [file, FEEDBACK_FILE]);
   const gradebook = findGradebook(outFolder);
   const askedLabs = findAskedLabs(grades.journal?.given, grades.acts);
   const currentLabs = askedLabs ?? listLatestLabs(grades);
@@ -47,47 +53,56 @@ export function findUploadFiles(
     const files = [`${outShown}/${gradebook}${countReopened(note)}`, ...zip ? [zip] : []];
     const shown = files.join(', and then ') + others;
     // The worksheet of several labs gets the total.
-    return labs.length === 1 ? {shown, labs: listDecidingLabs(grades, labs[0]!)} : {shown};
+    return {shown, files: withZip(WORKSHEET_FILE), ...labs.length === 1 && {labs}};
   }
   const needsOnlyWorksheets = worksheetLabs.length > 0 && worksheetLabs.length === dueLabs.length;
   if (needsOnlyWorksheets && gradebook !== 'canvas.csv') {
     const isZipWaiting = zipLabs?.some(lab => dueLabs.includes(lab)) === true;
     const order = isZipWaiting ? `${zip} must wait for the worksheet. ` : '';
-    return {shown: '', labs: dueLabs, instead: order + adviseWorksheets(grades, dueLabs)};
+    const instead = order + adviseWorksheets(grades, dueLabs);
+    return {shown: '', labs: dueLabs, files: withZip(WORKSHEET_FILE), instead};
   }
-  if (gradebook === undefined) return zip === undefined ? undefined : {shown: zip};
+  if (gradebook === undefined) {
+    return zip === undefined ? undefined : {shown: zip, files: [FEEDBACK_FILE]};
+  }
   const remark = gradebook === 'moodle.csv' ? nameLeftOut(grades) : nameOmitted(note);
   const file = `${outShown}/${gradebook}${remark}`;
   const files = zip === undefined ? file : `${file} and ${zip}`;
-  return {shown: files + adviseOtherWorksheets(grades, worksheetLabs)};
+  const shown = files + adviseOtherWorksheets(grades, worksheetLabs);
+  // moodle.csv always has the total.
+  if (gradebook !== 'canvas.csv') return {shown, files: withZip('moodle.csv')};
+  const omitted = note.canvasLabs?.omitted ?? [];
+  const columns = canvas?.columns.filter(({lab}) => lab === undefined || !omitted.includes(lab));
+  const scope = findColumnScope(columns ?? [{}], [...dueLabs, ...zipLabs ?? []], grades);
+  return {shown, files: withZip('canvas.csv'), ...scope};
+}
+
+/** @param dueLabs count even without a column, because staff mean to upload them now. */
+function findColumnScope(
+  columns: readonly GradePart[], dueLabs: readonly number[], {run: {policy}}: ClassGrades,
+): UploadScope {
+  if (columns.some(isTotal)) return {};
+  const labs = columns.map(({lab, column = ''}) => lab ?? policy.columns?.[column]?.lab);
+  return {
+    labs: [...dueLabs, ...labs.filter(lab => lab !== undefined)],
+    hasOwnColumn: labs.includes(undefined),
+  };
 }
 
 /** A course that names its Moodle needs no file, unless a worksheet has just been filled in. */
 export function findDirectUpload(
-  outFolder: string, outShown: string, grades: ClassGrades, movedLabs: readonly number[],
+  results: Results, grades: ClassGrades, movedLabs: readonly number[],
 ): UploadFiles | undefined {
-  if (findGradebook(outFolder) === WORKSHEET_FILE) {
-    return findUploadFiles(outFolder, outShown, grades, movedLabs);
+  if (findGradebook(results.outFolder) === WORKSHEET_FILE) {
+    return findUploadFiles(results, grades, movedLabs);
   }
   const labs = movedLabs.length > 0
     ? movedLabs : findAskedLabs(grades.journal?.given, grades.acts) ?? listLatestLabs(grades);
   if (labs.length === 0) return undefined;
   return {
     shown: `with: ${labs.map(lab => `course upload ${lab}`).join(', and ')}`,
-    labs: labs.flatMap(lab => listDecidingLabs(grades, lab)),
+    labs, files: [],
   };
-}
-
-/** A late student's points also depend on the free time that her other labs have taken. */
-export function listDecidingLabs({grades, labs, run}: ClassGrades, lab: number): readonly number[] {
-  const hasFreeTime = lateRuleFrom(run.policy.late).free > 0;
-  const lateness = grades
-    .filter(({late}) => late.some(own => own.lab === lab))
-    .filter(({late}) => hasFreeTime || late.some(own => coveredTime(own) > 0))
-    .flatMap(({late}) => late);
-  if (lateness.length === 0) return [lab];
-  return labs.map(graded => graded.lab)
-    .filter(other => other <= lab || lateness.some(own => own.lab === other));
 }
 
 export function usesWorksheet({acts, journal}: ClassGrades, lab: number): boolean {

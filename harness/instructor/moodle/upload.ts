@@ -44,6 +44,8 @@ export interface Comparison {
 export interface UploadSource {
   readonly grades: ClassGrades;
   readonly lab: number;
+  /** Returns the reason why a student's grade must wait, if there is one. */
+  findWait(grade: Grade): string | undefined;
   makePage(grade: Grade): Uint8Array;
   record(lines: readonly GivenLine[]): void;
 }
@@ -100,10 +102,11 @@ export class LabUpload {
     return lost;
   }
 
-  private findDoubt({points = 0, mayBeNamesake}: Cell, news?: string): string | undefined {
+  private findDoubt({grade, points = 0, mayBeNamesake}: Cell, news?: string): string | undefined {
     if (news !== undefined) return `Moodle has ${news}, so run: course grade ${this.source.lab}`;
     if (mayBeNamesake) return 'the class list has this name with another id or e-mail';
-    return points > this.assignment.grade ? 'Moodle takes no points above its maximum' : undefined;
+    if (points > this.assignment.grade) return 'Moodle takes no points above its maximum';
+    return this.source.findWait(grade);
   }
 
   /** A killed run or another clone may have sent it. An unreleased page cannot be checked. */

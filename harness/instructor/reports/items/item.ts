@@ -18,6 +18,8 @@ export interface Item {
   readonly kind: ItemKind;
   /** The labs whose points it can change. */
   readonly labs: ItemLabs;
+  /** Free time or a type penalty lets it change these labs too. changed-students.ts adds them. */
+  readonly joinedLabs?: readonly number[];
   /** Lists show these. The kind says whether the item can change other students too. */
   readonly about: readonly Subject[];
   /** An item of a file for upload withholds only that file. */
@@ -96,5 +98,6 @@ export function joinLabs(all: readonly ItemLabs[]): ItemLabs {
 
 /** Returns the names of the grades that an item is about. */
 export function listSubmissions({about}: Pick<Item, 'about'>): readonly string[] {
-  return [...new Set(about.flatMap(({submission, other}) => [submission ?? [], other ?? []].flat()))];
+  const names = about.flatMap(({submission, other}) => [submission, other]);
+  return [...new Set(names.filter(name => name !== undefined))];
 }

@@ -1,22 +1,39 @@
 /**
  * Says which items keep an upload from going out.
  *
- * Read next: commands/upload-advice.ts; commands/course-upload.ts.
+ * Promises: a file is withheld whole. Only `course upload` can leave out single students.
+ * Read next: changed-students.ts; commands/upload-advice.ts; commands/course-upload.ts.
  */
 import {countOf} from '../../../report/markup';
 import {touchesLab} from './item';
-import type {Item} from './item';
+import type {Item, UploadFile} from './item';
 import {ITEM_KINDS} from './kinds';
+
+/** The contents of an upload. */
+export interface UploadScope {
+  /** It is absent if the upload has the total, which every lab and every column can change. */
+  readonly labs?: readonly number[] | undefined;
+  /** True if it also has a column that belongs to no lab. */
+  readonly hasOwnColumn?: boolean;
+  /** Without this list, the item of any file counts if it is about these labs. */
+  readonly files?: readonly UploadFile[];
+}
 
 /** A note withholds nothing. */
 export function isNote({kind, isHarmless}: Item): boolean {
   return isHarmless === true || ITEM_KINDS[kind].withholds === 'nothing';
 }
 
-/** Returns the items that can change a grade in these labs. The default is all labs. */
-export function listDoubts(items: readonly Item[], labs?: readonly number[]): readonly Item[] {
-  return items.filter(item =>
-    !isNote(item) && (labs === undefined || labs.some(lab => touchesLab(item.labs, lab))));
+/** Returns the items that can change a grade in an upload. The default is one of everything. */
+export function listDoubts(items: readonly Item[], scope: UploadScope = {}): readonly Item[] {
+  return items.filter(item => !isNote(item) && canChange(item, scope));
+}
+
+function canChange(item: Item, {labs, hasOwnColumn = false, files}: UploadScope): boolean {
+  if (item.file !== undefined && files !== undefined) return files.includes(item.file);
+  if (labs === undefined) return true;
+  if (item.labs.length === 0) return hasOwnColumn;
+  return labs.some(lab => touchesLab(item.labs, lab) || item.joinedLabs?.includes(lab));
 }
 
 export function countDoubts(doubts: readonly Item[]): string {

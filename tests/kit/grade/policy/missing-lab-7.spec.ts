@@ -17,7 +17,7 @@ function listed(
   const lab = foundLab(13, 10, {scenarios: [foundScenario(test)]});
   const grades = standingFrom(
     {...runBy(policy, ['ada']), labs: [13]}, foundLine('ada', [lab], {found: {files}}));
-  return listDoubts(findResultItems(grades), [13]).map(({text}) => text).join();
+  return listDoubts(findResultItems(grades), {labs: [13]}).map(({text}) => text).join();
 }
 
 function unwrittenIn(file: string): Partial<ScenarioFound> {
