@@ -3,7 +3,7 @@
  *
  * It compares what is meant (course.json, tests/, pages/, skeleton/, the kit), what is released and
  * what is graded.
- * Promises: one line for each matter, however many students it concerns. A matter stays for as long
+ * Promises: one item for each cause, however many students it concerns. An item stays for as long
  * as its cause does. Nothing is written.
  * Read next: result-items.ts; course-notes.ts; gradebook-items.ts; flag-items.ts.
  */
@@ -13,6 +13,7 @@ import {conflictedCopies, notesOnConflictedFiles, notesOnSize} from '../course-f
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {OwnSkeleton} from '../handout/own-skeleton';
 import type {ClassGrades} from '../points/class-grades';
+import {FAILURES} from '../journal/failure-files';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
 import {kitDigest} from '../grader/kit-digest';
@@ -23,10 +24,9 @@ import {findPairItems, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
 import {ALL_LABS} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
-import type {ItemKind} from '../reports/items/kinds';
 import {
-  asHarmless, asRepeated, describeHandIn, joinedItem, listingItem, offerConfirmation,
-  summarizeSubjects,
+  asHarmless, asRepeated, describeOwners, joinedItem, listingItem, offerConfirmation,
+  summarizeSubjects, withCause,
 } from '../reports/items/make';
 import {itemTexts} from '../reports/items/wording';
 import {shardJournalsBeside} from '../upkeep/one-journal';
@@ -37,48 +37,50 @@ import {findMissingWork, findUngradedLabs} from './missing-work';
 import {findCommonItems} from './result-items';
 import {findRulesItems} from './rules-items';
 import {findIgnoredSectionColumns} from './section-items';
-import {findTeamItems, findTeamSlips} from './team-items';
+import {findTeamItems, findTeamSlips, listTeamLabs} from './team-items';
 import {unreleasedChanges} from './unreleased';
 import {findZoneItems} from './zone-items';
 
 export function courseItems(course: CourseFolder, grades: ClassGrades): readonly Item[] {
   const findings = new Findings(course.resultsFolder);
+  const {notes, exportNotes = [], teamNotes = []} = course.classList();
   return [
     ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
     ...findRulesItems(grades), ...findMissingWork(grades),
-    ...asHarmless(findReleaseItems(course, grades)), ...findCommonItems(findings, grades),
+    ...findReleaseItems(course, grades), ...findCommonItems(findings, grades),
     ...findOutdatedItems(course, grades), ...findZoneItems(grades),
     ...joinedItem(notesOnOffsets(course.policy), {kind: 'settings', labs: ALL_LABS}),
-    ...joinedItem(course.classList().notes, {kind: 'class-list', labs: ALL_LABS},
-      'Correct students.csv, and run: course report'),
-    ...joinedItem(course.classList().teamNotes ?? [], {kind: 'teams-file', labs: ALL_LABS},
-      'Correct that file, and run: course report'),
+    ...joinedItem(notes, {kind: 'class-list', labs: ALL_LABS}),
+    ...joinedItem(teamNotes, {kind: 'teams-file', labs: listTeamLabs(course)}),
     ...findIgnoredSectionColumns(course), ...findTeamItems(grades),
     ...findTeamSlips(course, grades),
     ...findClassItems(grades), ...findOverriddenAdjustments(grades),
     ...findPairItems(listStandingPairs(findings, grades)),
-    ...asHarmless(findHousekeeping(course, findings, grades)),
+    ...findHeldGrades(grades), ...findHousekeeping(course, findings, grades),
+    ...asHarmless(joinedItem(exportNotes, {kind: 'class-list', labs: ALL_LABS})),
   ];
 }
 
-/** A grade that is held back is in no file for upload. */
+function findHeldGrades({grades}: ClassGrades): readonly Item[] {
+  const subjects = grades.flatMap(({submission, held}) =>
+    (held === undefined ? [] : {submission, shown: submission, detail: held, labs: ALL_LABS}));
+  return listingItem('Held back', subjects, 'held');
+}
+
 function findHousekeeping(
   course: CourseFolder, findings: Findings, grades: ClassGrades,
 ): readonly Item[] {
-  const held = grades.grades.filter(grade => grade.held !== undefined);
   const textless = grades.grades.filter(grades.hasLostTexts);
+  const pages = textless.map(({submission}) => ({submission, labs: ALL_LABS}));
+  const lostTexts = notesOnLostFailures({...grades, grades: textless})
+    .map(text => ({text, ...summarizeSubjects(pages, 'housekeeping')}));
   return [
-    ...summarized(notesOnLostFailures({...grades, grades: textless}),
-      textless.map(({submission}) => ({submission, labs: ALL_LABS})),
-      'housekeeping'),
-    ...listingItem('Held back', held.map(({submission}) => ({submission, labs: ALL_LABS})),
-      'held',
-      'To release a grade, remove its "held" from course.json, and run: course report'),
-    ...listingItem(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
-      findings.damaged.map(shown => ({shown, labs: ALL_LABS})),
-      'housekeeping'),
-    ...joinedItem(course.classList().exportNotes ?? [], {kind: 'class-list', labs: ALL_LABS}),
-    ...joinedItem(notesOnSize(journalFile(course.resultsFolder)), {kind: 'housekeeping', labs: ALL_LABS}),
+    ...withCause(lostTexts, `Files in results/${FAILURES}/ are missing or damaged, so these ` +
+      'students\' pages do not show their failures in full'),
+    ...listingItem(`Damaged in results/${FINDINGS}/, or from a newer kit`,
+      findings.damaged.map(name => ({name, labs: ALL_LABS})), 'housekeeping'),
+    ...joinedItem(notesOnSize(journalFile(course.resultsFolder)),
+      {kind: 'housekeeping', labs: ALL_LABS}),
   ];
 }
 
@@ -92,30 +94,31 @@ function findUnfinished({waiting, acts}: ClassGrades): readonly Item[] {
     const download = act?.type === 'grade' ? act.source : 'its download';
     const what = `The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
       `${lab} again). Not graded yet`;
-    return listingItem(what, own.map(({submission}) => ({submission, labs: [Number(lab)]})),
-      'not-graded');
+    const subjects = own.map(({submission}) => ({submission, labs: [Number(lab)]}));
+    const remedy = `Give ${download} to course grade ${lab} again`;
+    return withCause(listingItem(what, subjects, 'not-graded', remedy),
+      `The grading of lab ${lab} is unfinished`);
   });
 }
 
 function findDamage(grades: ClassGrades): readonly Item[] {
   const lines = grades.journal?.damaged ?? [];
-  const what = 'These lines of results/journal.jsonl cannot be read, so points may be missing ' +
-    '(restore the file, or repeat the commands that they recorded)';
-  return listingItem(what, lines.map(line => ({shown: String(line), labs: ALL_LABS})),
-    'record')
+  const cause = 'These lines of results/journal.jsonl cannot be read, so points may be missing';
+  const what = `${cause} (restore the file, or repeat the commands that they recorded)`;
+  const subjects = lines.map(line => ({name: `line ${line}`, shown: `${line}`, labs: ALL_LABS}));
+  return withCause(listingItem(what, subjects, 'record'), cause)
     .flatMap(item => offerConfirmation(item, {kind: 'damage', facts: lines}, grades));
 }
 
 function findUnmerged(course: CourseFolder): readonly Item[] {
   const journal = journalFile(course.resultsFolder);
-  const shardCount = shardJournalsBeside(journal).length;
-  const shards = `${countOf(shardCount, 'shard')} to merge`;
+  const nameFiles = (files: readonly string[]): readonly Subject[] =>
+    files.map(file => ({name: path.basename(file), labs: ALL_LABS}));
+  const shards = nameFiles(shardJournalsBeside(journal));
+  const copies = nameFiles(conflictedCopies(journal));
   return [
-    ...shardCount === 0 ? []
-      : joinedItem([`${shards}: course merge`], {kind: 'record', labs: ALL_LABS}),
-    ...listingItem('Conflicted copies of the journal (course report merges them)',
-      conflictedCopies(journal).map(file => ({shown: path.basename(file), labs: ALL_LABS})),
-      'record'),
+    ...listingItem(`${countOf(shards.length, 'shard')} to merge`, shards, 'record'),
+    ...listingItem('Conflicted copies of the journal', copies, 'record'),
     ...joinedItem(notesOnConflictedFiles(course), {kind: 'record', labs: ALL_LABS}),
   ];
 }
@@ -126,21 +129,18 @@ function findReleaseItems(course: CourseFolder, grades: ClassGrades): readonly I
     const {sources, unused} = new OwnPages(folder).check();
     const changes = unreleasedChanges(
       studentKitFolder, policy, {ownPages: sources, skeleton: new OwnSkeleton(folder)});
-    const unreleased = `Not released to students yet (run: course release): ${changes.join(' ')}`;
+    const text = `Not released to students yet (run: course release): ${changes.join(' ')}`;
+    const unreleased: Item = {kind: 'release', labs: ALL_LABS, about: [], text, details: changes};
+    const pages = unused.map(file => ({name: `${PAGES_FOLDER}/${file}`, labs: ALL_LABS}));
     return [
-      ...changes.length === 0 ? [] : joinedItem([unreleased], {kind: 'release', labs: ALL_LABS}),
-      ...findUngradedLabs(course, grades),
-      ...listingItem('In no release, because no page links to them',
-        unused.map(file => ({shown: `${PAGES_FOLDER}/${file}`, labs: ALL_LABS})),
-        'release',
-        'Link to them from a page, or remove them'),
+      ...changes.length === 0 ? [] : [unreleased], ...asHarmless(findUngradedLabs(course, grades)),
+      ...listingItem('In no release, because no page links to them', pages, 'housekeeping'),
     ];
   } catch (error) {
     // A missing git has this name too, but another class.
     if (!(error instanceof Error) || error.name !== 'WrongUse') throw error;
     const text = `No release can be made: ${error.message}`;
-    const remedy = 'Correct that, and run: course release';
-    return joinedItem([text], {kind: 'release', labs: ALL_LABS}, remedy);
+    return joinedItem([text], {kind: 'release', labs: ALL_LABS});
   }
 }
 
@@ -150,16 +150,18 @@ function findOutdatedItems(course: CourseFolder, grades: ClassGrades): readonly 
   const groups = Map.groupBy(findOutdated(grades, today), ({lab, isKept, handIn}) =>
     `${lab} ${isKept ? 'kept' : handIn.actIds[0]}`);
   return [...groups.values()].flatMap(own => {
-    const items = own.map(({handIn, lab}) =>
-      ({...describeHandIn(handIn, grades), labs: [lab]}));
-    return summarized(notesOnOutdated(own, grades), items,
-      'outdated');
+    const {lab, isKept, handIn: {actIds}} = own[0]!;
+    const owners = own.flatMap(({handIn}) => describeOwners(handIn, grades));
+    const byName = new Map(owners.map(owner => [owner.submission ?? owner.name, owner]));
+    const subjects = [...byName.values()].map(owner => ({...owner, labs: [lab]}));
+    const items = notesOnOutdated(own, grades)
+      .map(text => ({text, ...summarizeSubjects(subjects, 'outdated')}));
+    const cause = 'Not graded by today\'s tests yet';
+    if (isKept) return withCause(items, cause);
+    const act = grades.acts.find(({id}) => id === actIds[0]);
+    const download = act?.type === 'grade' ? act.source : 'their download';
+    const remedy = `Give ${download} to course grade ${lab} once more`;
+    return withCause(items, `${cause}, and a regrade lacks their files`)
+      .map(item => ({...item, remedy}));
   });
-}
-
-/** Makes items of notes that other commands print too. Each note says what to do. */
-function summarized(
-  notes: readonly string[], items: readonly Subject[], kind: ItemKind,
-): readonly Item[] {
-  return notes.map(text => ({text, ...summarizeSubjects(items, kind)}));
 }

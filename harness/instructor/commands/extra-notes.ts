@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {adviseConfirming, canConfirm} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
 import {WrongUse} from '../../system/wrong-use';
@@ -20,9 +20,10 @@ import {EXTRAS} from '../model/extras';
 import type {Extra, ExtraKind} from '../model/extras';
 import type {Policy, ExtraPolicy} from '../model/policy';
 import {naming} from '../people/name-list';
-import {ALL_LABS} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
-import {asHarmless, joinedItem, listingItem, offerConfirmation} from '../reports/items/make';
+import {
+  asHarmless, joinedItem, listingItem, offerConfirmation, withCause,
+} from '../reports/items/make';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
 export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {
@@ -34,24 +35,23 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
   }
 }
 
-const COUNTS_NOTHING = 'so it counts nothing.';
-
 interface ListNote {
   readonly text: string;
   /** A confirmation ends when these change. */
   readonly facts: readonly unknown[];
+  /** True if the list is missing or has no lines. */
+  readonly isEmpty?: true;
 }
 
 export function findExtraItems(grades: ClassGrades): readonly Item[] {
   const all = EXTRAS.flatMap(extra => notesOnList(extra, grades));
   const [notes, facts] = [all.map(({text}) => text), all.map(note => note.facts)];
-  const again = canConfirm(grades) ? 'run: course report' : 'grade again';
-  const matters = joinedItem(notes, {kind: 'exam-list', labs: ALL_LABS},
-    `Correct or complete that list, and ${again}`);
+  const remedy = canConfirm(grades) ? undefined : 'Correct or complete that list, and grade again';
+  const items = joinedItem(notes, {kind: 'exam-list', labs: []}, remedy);
   // A policy may name a list long before its exam.
-  const ofLists = notes.every(note => note.endsWith(COUNTS_NOTHING)) ? asHarmless(matters)
+  const ofLists = all.every(({isEmpty}) => isEmpty) ? asHarmless(items)
     // A line that matches nobody may be that of a student who has left.
-    : matters.flatMap(matter => offerConfirmation(matter, {kind: 'lists', facts}, grades));
+    : items.flatMap(item => offerConfirmation(item, {kind: 'lists', facts}, grades));
   return [...ofLists, ...EXTRAS.flatMap(({kind}) => findTwofoldNames(kind, grades))];
 }
 
@@ -66,9 +66,11 @@ function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): rea
     : `${file} has no ${handedIn} yet`;
   const changed = `${heading}: ${file} has changed since the policy was read. ` +
     howToCount(policyFile);
+  const empty: ListNote =
+    {text: `${heading}: ${whyEmpty}, so it counts nothing.`, facts: [kind], isEmpty: true};
   return [
     ...hasChanged(list, policyFile) ? [{text: changed, facts: [kind, 'changed']}]
-    : lines?.length ? [] : [{text: `${heading}: ${whyEmpty}, ${COUNTS_NOTHING}`, facts: [kind]}],
+    : lines?.length ? [] : [empty],
     ...about('strangers', 'but nobody in the class, or several students', extraStrangers[kind]),
     ...about('unfilled', 'but without points, because "right" is empty',
       namesInFile(list, policyFile, namesWithoutPoints)),
@@ -84,14 +86,14 @@ function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): rea
 /** One code confirms the whole list, because a class may have such a line for each pair. */
 function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Item[] {
   const words = grades.extras?.twofold[kind] ?? [];
-  const items = words.map(({name, meaning}) => `${name} as the ${meaning}`);
-  const what = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
-    'submission, so its column decided (write "SUBMISSION / ID" for each student whom you mean' +
-    `${adviseConfirming('if all are right,', grades)})`;
+  const subjects = words.map(({name, meaning}) =>
+    ({name, detail: `read as the ${meaning}`, shown: `${name} as the ${meaning}`, labs: []}));
+  const cause = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
+    'submission, so its column decided';
+  const what = `${cause} (write "SUBMISSION / ID" for each student whom you mean)`;
   const doubt = {kind: 'twofold', facts: [kind, words.map(word => JSON.stringify(word)).sort()]};
-  return listingItem(what, items.map(shown => ({shown, labs: ALL_LABS})),
-    'exam-list')
-    .flatMap(matter => offerConfirmation(matter, doubt, grades));
+  return withCause(listingItem(what, subjects, 'exam-list'), cause)
+    .flatMap(item => offerConfirmation(item, doubt, grades));
 }
 
 /** Each run reads the policy's file again. `grade undo` and `grade forget` do not. */

@@ -1,11 +1,16 @@
 /**
  * Lists the uploads whose students are only a guess, or in dispute between two clones.
  *
+ * Promises: a full name that fits one student, who has no other upload, withholds nothing.
  * Read next: points/unsure-matches.ts; course-notes.ts.
  */
+import {stemOf} from '../intake/open-file-tree';
+import {nameKey} from '../model/name-keys';
 import type {TeamPart} from '../people/declared-teams';
+import {isFullName} from '../people/identity-keys';
 import {listOwnerOptions} from '../people/moodle-download';
 import {naming} from '../people/name-list';
+import type {People} from '../people/people';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen} from '../points/confirmations';
@@ -14,7 +19,9 @@ import {
 } from '../points/unsure-matches';
 import type {MatchKind} from '../points/unsure-matches';
 import type {Item} from '../reports/items/item';
-import {confirmableItem, describeHandIn, listingItem} from '../reports/items/make';
+import {
+  asHarmless, confirmableItem, describeHandIn, describeOwners, listingItem, withCause,
+} from '../reports/items/make';
 
 const OPENINGS: Readonly<Record<MatchKind, string>> = {
   'by name alone': 'Matched by name alone',
@@ -44,28 +51,43 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   return listUnsureMatches(people).flatMap(matches => {
     const {how, parts, doubt} = matches;
-    const items = parts.map(part => ({
-      ...describeHandIn(part.handIn, grades),
-      ...how === 'by name alone' && {shown: `${part.handIn.submission} as ${listOwners(part)}`},
-    }));
-    const matters = listingItem(withRemedy(how, grades), items,
-      'guessed-owner');
-    if (!canConfirm(grades)) return matters;
+    const subjects = parts.flatMap(part => {
+      const {submission} = part.handIn;
+      const shown = how === 'by name alone' ? `${submission} as ${listOwners(part)}` : submission;
+      return describeOwners(part.handIn, grades)
+        .map(owner => ({...owner, shown, detail: `uploaded as "${submission}"`}));
+    });
+    const found =
+      withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
+    const isClear = how === 'by name alone' && parts.every(part => hasOwnFullName(part, people));
+    const items = isClear ? asHarmless(found) : found;
+    if (!canConfirm(grades)) return items;
     const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
-    return confirmableItem(matters[0]!,
+    return confirmableItem(items[0]!,
       open && {code: open.code, confirms: listOwnerItems(matches, people)});
   });
 }
 
+/** Staff could only compare the same two names. A second upload may be a namesake's, though. */
+function hasOwnFullName({handIn, sighting, named}: TeamPart, people: People): boolean {
+  const [person, ...others] = named;
+  if (person === undefined || others.length > 0 || !people.listed.has(person)) return false;
+  const {name = ''} = person.student ?? {};
+  const uploadName = sighting.name ?? stemOf(handIn.submission);
+  if (!isFullName(name) || nameKey(name) !== nameKey(uploadName)) return false;
+  const {handIns = []} = people.standingOf(person) ?? {};
+  return handIns.every(({submission, assignment}) => submission === handIn.submission ||
+    !assignment.some(lab => handIn.assignment.includes(lab)));
+}
+
 function findDisputedOwners(grades: ClassGrades): readonly Item[] {
-  const items = listStandingParts(grades.people)
+  const subjects = listStandingParts(grades.people)
     .filter(({sighting}) => sighting.confirmed === 'disputed')
-    .map(({handIn}) => describeHandIn(handIn, grades));
-  return listingItem('Two clones have confirmed different students for these uploads, so they ' +
-    'count for nobody yet', items,
-  'guessed-owner',
-  'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers), ' +
-    'or repeat course grade with a roster (--roster) that names the student');
+    .map(({handIn}) => ({...describeHandIn(handIn, grades), name: handIn.submission}));
+  const what = 'Two clones have confirmed different students for these uploads, so they count ' +
+    'for nobody yet';
+  return listingItem(what, subjects, 'guessed-owner',
+    'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers)');
 }
 
 function listOwners({owners}: TeamPart): string {

@@ -6,24 +6,29 @@
  * Read next: people/register.ts, which keeps them apart; match-items.ts.
  */
 import {computedOnce} from '../../system/computed-once';
+import {namedStudents} from '../journal/acts';
+import type {ActLine} from '../journal/acts';
+import type {Grade} from '../model/grade';
 import type {TeamPart} from '../people/declared-teams';
-import {GIVE_WORKSHEET, hasMoodleDownload, listOwnerOptions} from '../people/moodle-download';
+import {GIVE_WORKSHEET, hasMoodleDownload} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {StudentIndex} from '../people/student-index';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM, makeCode} from '../points/confirmations';
+import {canConfirm, makeCode} from '../points/confirmations';
 import {listOwnerItems, listStandingParts} from '../points/unsure-matches';
-import {ALL_LABS} from '../reports/items/item';
-import type {Item} from '../reports/items/item';
+import {joinLabs} from '../reports/items/item';
+import type {Item, ItemLabs} from '../reports/items/item';
 import {
   confirmableItem, describeHandIn, listingItem, summarizeSubjects,
 } from '../reports/items/make';
 import {NO_TERM} from '../reports/senders';
 
 const UNTIL_THEN = `Until then, the senders are no students. ${NO_TERM}`;
+
+const labsByGrades = new WeakMap<ClassGrades, ReadonlyMap<Person, readonly number[]>>();
 
 /** The upload's sender is either this student, or somebody who has left. */
 interface LeftMatch {
@@ -44,19 +49,48 @@ export function findNamesakeSenders(people: People): ReadonlySet<Person> {
       student === undefined && isListedTwice(sighting.submission))));
 }
 
+/** Lists the labs that change if these people turn out to be other students. */
+export function listOwnLabs(own: readonly Person[], grades: ClassGrades): ItemLabs {
+  const labsByPerson = labsByGrades.getOrInsertComputed(grades, mapLabsToPeople);
+  // A mark in a column of the whole course is stored with lab 0.
+  const ofMarks = own.flatMap(person => grades.entries.standing(person))
+    .filter(({lab, column}) => lab > 0 || column === undefined).map(({lab}) => lab);
+  return joinLabs([ofMarks, ...own.map(person => labsByPerson.get(person) ?? [])]);
+}
+
+function mapLabsToPeople({people, acts}: ClassGrades): ReadonlyMap<Person, readonly number[]> {
+  const labsByPerson = new Map<Person, number[]>();
+  const add = (own: readonly Person[], labs: readonly number[]): void => {
+    for (const person of own) labsByPerson.getOrInsert(person, []).push(...labs);
+  };
+  for (const [handIn, owners] of people.owners) {
+    add(owners, handIn.assignment.filter(lab => !people.isWithdrawn(handIn, lab)));
+  }
+  for (const act of acts) {
+    const labs = listGrantedLabs(act);
+    if (labs.length > 0) add(namedStudents(act).flatMap(who => people.find(who)), labs);
+  }
+  return labsByPerson;
+}
+
+function listGrantedLabs(act: ActLine): readonly number[] {
+  if (act.type === 'extend') return [act.lab];
+  return act.type === 'excuse' ? act.entries.map(({lab}) => lab) : [];
+}
+
 export function findNamesakes(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   const matches = findLeftMatches(people);
   const offered = new Set(matches.flatMap(({sender, student}) => [sender, student]));
   const senders = findNamesakeSenders(people);
   const standing = new Set(listStandingParts(people).flatMap(({named}) => named));
-  const names = grades.grades.filter(grade => {
+  const unclear = grades.grades.filter(grade => {
     const own = grades.peopleOf(grade);
     if (own.some(person => offered.has(person))) return false;
     return grade.maybeAlso !== undefined ||
       own.some(person => senders.has(person) && standing.has(person));
-  }).map(({submission}) => submission);
-  return [...offerMatches(matches, grades), ...askForOwners(names, grades)];
+  });
+  return [...offerMatches(matches, grades), ...askForOwners(unclear, grades)];
 }
 
 function findLeftMatches(people: People): readonly LeftMatch[] {
@@ -83,12 +117,11 @@ function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): reado
     const doubt =
       {kind: 'matched by name alone', lab: assignment[0], people: [student], facts: [submission]};
     const parts = [{...part, named: [student]}];
-    const [item] = listingItem('A student of the same name was taken off students.csv, so ' +
-      'this upload counts for nobody yet',
-    [describeHandIn(part.handIn, grades)],
-    'unknown-sender',
-    `If it is from ${studentLabel(student, [])}, run ${HOW_TO_CONFIRM}. Otherwise repeat course ` +
-      `grade, and name its student with ${listOwnerOptions(people)}. ${UNTIL_THEN}`);
+    const cause = 'A student of the same name was taken off students.csv, so this upload counts ' +
+      'for nobody yet';
+    const detail = `it may be from ${studentLabel(student, [])}`;
+    const subject = {...describeHandIn(part.handIn, grades), name: submission, detail};
+    const [item] = listingItem(cause, [subject], 'unknown-sender');
     return confirmableItem(item!, {
       code: makeCode(doubt, people),
       confirms: listOwnerItems({how: 'by name alone', parts, doubt}, people),
@@ -97,14 +130,20 @@ function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): reado
 }
 
 /** Names alone never make two students one, so a person has to say it. */
-function askForOwners(names: readonly string[], grades: ClassGrades): readonly Item[] {
-  if (names.length === 0) return [];
-  const worksheet = hasMoodleDownload(grades.people) ? `${GIVE_WORKSHEET}, or else ` : '';
-  const text = 'Several students may have these names, and their submissions are counted apart: ' +
-    `${nameList(names)}. ${canConfirm(grades) ? 'Repeat course grade' : 'Grade again'}, and give ` +
+function askForOwners(unclear: readonly Grade[], grades: ClassGrades): readonly Item[] {
+  if (unclear.length === 0) return [];
+  const {people} = grades;
+  const subjects = unclear.map(grade => {
+    const {submission} = grade;
+    const own = grades.peopleOf(grade);
+    const isListed = own.some(person => people.listed.has(person));
+    return {submission, ...!isListed && {name: submission}, labs: listOwnLabs(own, grades)};
+  });
+  const cause = 'Several students may have these names, and their submissions are counted apart';
+  const worksheet = hasMoodleDownload(people) ? `${GIVE_WORKSHEET}, or else ` : '';
+  const text = `${cause}: ${nameList(subjects.map(({submission}) => submission))}. ` +
+    `${canConfirm(grades) ? 'Repeat course grade' : 'Grade again'}, and give ` +
     `${worksheet}a roster (--roster) with a line for each of these submissions: file,id,email` +
-    (grades.people.listed.size > 0 ? `. ${UNTIL_THEN}` : '');
-  const gist = summarizeSubjects(names.map(submission => ({submission, labs: ALL_LABS})),
-    'unknown-sender');
-  return [{text, ...gist}];
+    (people.listed.size > 0 ? `. ${UNTIL_THEN}` : '');
+  return [{text, details: [cause], ...summarizeSubjects(subjects, 'unknown-sender')}];
 }

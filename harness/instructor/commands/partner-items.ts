@@ -10,38 +10,47 @@ import {settledPoints} from '../model/grade';
 import type {Person} from '../people/register';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
 import type {Grant} from '../points/reach';
-import {ALL_LABS} from '../reports/items/item';
+import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
-import {listingItem, unlessConfirmed} from '../reports/items/make';
+import {listingItem, unlessConfirmed, withCause} from '../reports/items/make';
 import {countedChecksum, findRivalUploads} from './rival-uploads';
 
 export function findPartnerItems(grades: ClassGrades): readonly Item[] {
   return [...findUnnamed(grades), ...findRivalUploads(grades), ...findPartnersApart(grades)];
 }
 
-function findUnnamed({reach, gradeOf, standingOf}: ClassGrades): readonly Item[] {
-  const listItems = (isOfChangedTeam: boolean): readonly Subject[] =>
-    reach.listUnnamed()
-      .filter(({grant}) => grant.isOfChangedTeam === isOfChangedTeam)
-      .flatMap(({grant, unnamed}) => unnamed.flatMap(person => {
-        const grade = gradeOf(person);
-        if (grade === undefined) return [];
-        const label = studentLabel(person, standingOf(grade).names);
-        return {shown: `${label} (${describeGrant(grant)})`, submission: grade.submission,
-          labs: ALL_LABS};
-      }));
+function findUnnamed(grades: ClassGrades): readonly Item[] {
+  const ofPartners = 'An entry in the policy\'s students also reaches these partners';
+  const ofTeams = 'An entry in the policy\'s students names a team whose members have changed, ' +
+    'and it reaches these students';
+  const list = (cause: string, advice: string, subjects: readonly Subject[]): readonly Item[] =>
+    withCause(listingItem(`${cause} (${advice})`, subjects, 'entry-reach'), cause);
   return [
-    ...listingItem('An entry in the policy\'s students also reaches these partners (add ' +
-      '"alone": true to it, or if it is meant for both, give the partner the same entry)',
-    listItems(false),
-    'entry-reach'),
-    ...listingItem('An entry in the policy\'s students names a team whose members have ' +
-      'changed, and it reaches these students (name the students whom you mean by their ids)',
-    listItems(true),
-    'entry-reach'),
+    ...list(ofPartners,
+      'add "alone": true to it, or if it is meant for both, give the partner the same entry',
+      listReached(grades, grant => !grant.isOfChangedTeam)),
+    ...list(ofTeams, 'name the students whom you mean by their ids',
+      listReached(grades, grant => grant.isOfChangedTeam)),
   ];
+}
+
+function listReached(
+  {reach, gradeOf, standingOf}: ClassGrades, isMeant: (grant: Grant) => boolean,
+): readonly Subject[] {
+  const reached = reach.listUnnamed().filter(({grant}) => isMeant(grant))
+    .flatMap(({grant, unnamed}) => unnamed.map(person => ({person, grant})));
+  return [...Map.groupBy(reached, ({person}) => person)].flatMap(([person, own]) => {
+    const grade = gradeOf(person);
+    if (grade === undefined) return [];
+    const detail = own.map(({grant}) => describeGrant(grant)).join(', ');
+    return {
+      submission: grade.submission, detail,
+      shown: `${studentLabel(person, standingOf(grade).names)} (${detail})`,
+      labs: joinLabs(own.map(({grant}) => grant.setting.excused ?? ALL_LABS)),
+    };
+  });
 }
 
 function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant): string {
@@ -53,24 +62,28 @@ function describeGrant({entry, setting: {override, excused, excusedDays}}: Grant
 
 /** Finds the students who stay on a shared submission, while a partner's own one counts for her. */
 function findPartnersApart(grades: ClassGrades): readonly Item[] {
+  const pointsOf = (person: Person, lab: number): number =>
+    settledPoints({...grades.gradeOf(person)!, adjustments: []}, lab) ?? 0;
   const describe = (person: Person, lab: number): string => {
-    const grade = grades.gradeOf(person)!;
-    const label = studentLabel(person, grades.standingOf(grade).names);
-    return `${label} has ${settledPoints({...grade, adjustments: []}, lab) ?? 0}`;
+    const label = studentLabel(person, grades.standingOf(grades.gradeOf(person)!).names);
+    return `${label} has ${pointsOf(person, lab)}`;
   };
-  const items = grades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
+  const subjects = grades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
     const {person} = grades.standingOf(grade);
     return listLeavers(person, lab, grades).flatMap(leaver => {
       const checksums = [person, leaver].map(one => countedChecksum(grades.gradeOf(one)!, lab));
       const shown = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
+      const detail = `has ${pointsOf(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
+      const subject = {shown, detail, submission: grade.submission, labs: [lab]};
       const doubt = {kind: 'apart', people: [person, leaver], facts: [checksums]};
-      return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades);
+      return unlessConfirmed(subject, doubt, grades);
     });
   }));
-  return listingItem('These students stay on a shared submission, while their partner\'s own ' +
-    'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2' +
-    `${adviseConfirming('otherwise', grades)})`, items,
-  'other-attempt');
+  const cause = 'These students stay on a shared submission, while their partner\'s own one counts';
+  const advice = 'if that is for both, declare the team, or grade it under a name such as s1+s2';
+  const remedy = canConfirm(grades) ? 'If the partner\'s submission is for both, declare the ' +
+    'team, or grade it under a name such as s1+s2' : undefined;
+  return withCause(listingItem(`${cause} (${advice})`, subjects, 'other-attempt', remedy), cause);
 }
 
 /** Lists the co-owners of her counted submission who have other points from work that she lacks. */

@@ -6,17 +6,15 @@
  * Read next: course-folder/rules-change.ts; journal/former-rules.ts.
  */
 import {kitVersion, withoutBuild} from '../../parts/build';
-import {countOf} from '../../report/markup';
 import {findFormerRules, listRulesChanges} from '../course-folder/rules-change';
 import type {RecordedChange} from '../course-folder/rules-change';
 import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';
 import type {MovedTotal, RulesChange} from '../journal/former-rules';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM} from '../points/confirmations';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {ALL_LABS} from '../reports/items/item';
-import type {Item} from '../reports/items/item';
+import type {Item, Subject} from '../reports/items/item';
 import {offerConfirmation} from '../reports/items/make';
 import {findMovedTotals} from '../reports/reported-totals';
 
@@ -45,6 +43,7 @@ const RULES_FOR_OLD_GRADINGS = [
 ];
 
 const OPENING = 'This version of the kit grades by corrected rules';
+const TOTALS_DIFFER = 'These totals differ from those in the earlier reports';
 
 export function findRulesItems(grades: ClassGrades): readonly Item[] {
   return listRulesChanges(grades.journal?.runs ?? []).flatMap(one => toItems(one, grades));
@@ -53,10 +52,21 @@ export function findRulesItems(grades: ClassGrades): readonly Item[] {
 function toItems({version, change}: RecordedChange, grades: ClassGrades): readonly Item[] {
   const text = describeChange(change, version, grades);
   if (text === undefined) return [];
-  const remedy = `${adviseChecking(change)}, and then run: ${HOW_TO_CONFIRM}`;
+  const about = (change.moves ?? []).map(move => describeMovedStudent(move, grades));
+  const item: Item = {
+    kind: 'rules', labs: ALL_LABS, about, text, remedy: adviseChecking(change),
+    details: [about.length === 0 ? text : `${OPENING}. ${TOTALS_DIFFER}`],
+  };
   // The code has no student in it, so that it is the same in all clones, and after `forget`.
-  const doubt = {kind: 'rules', facts: [version]};
-  return offerConfirmation({kind: 'rules', labs: ALL_LABS, about: [], text, remedy}, doubt, grades);
+  return offerConfirmation(item, {kind: 'rules', facts: [version]}, grades);
+}
+
+function describeMovedStudent(move: MovedTotal, {people, gradeOf}: ClassGrades): Subject {
+  const {who} = move;
+  const [grade] = people.find(who).flatMap(person => gradeOf(person) ?? []);
+  const student = grade === undefined
+    ? {name: studentLabel(who, [who.submission])} : {submission: grade.submission};
+  return {...student, detail: describeTotals(move), labs: ALL_LABS};
 }
 
 /**
@@ -84,8 +94,7 @@ function describeChange(
 ): string | undefined {
   if (moves?.length === 0) return undefined;
   if (moves !== undefined) {
-    return `${OPENING}. These totals differ from those in the earlier reports: ` +
-      moves.map(describeMove).join('; ');
+    return `${OPENING}. ${TOTALS_DIFFER}: ${moves.map(describeMove).join('; ')}`;
   }
   const rules = [
     ...[...RULES_BY_VERSION]
@@ -97,8 +106,12 @@ function describeChange(
     `new: ${rules.join('; ')}`;
 }
 
-function describeMove({who, before, after}: MovedTotal): string {
-  return `${studentLabel(who, [who.submission])} ${before ?? 'none'} -> ${after ?? 'none'}`;
+function describeMove(move: MovedTotal): string {
+  return `${studentLabel(move.who, [move.who.submission])} ${describeTotals(move)}`;
+}
+
+function describeTotals({before, after}: MovedTotal): string {
+  return `${before ?? 'none'} -> ${after ?? 'none'}`;
 }
 
 function adviseChecking({moves}: RulesChange): string {

@@ -1,7 +1,7 @@
 /**
  * Lists the signs that a student lacks the due dates of their real tutor group.
  *
- * Promises: no points change. Nothing is listed unless the policy has tutor groups.
+ * Promises: no points change. Nothing is listed unless a tutor group has its own dates.
  * Read next: points/due-dates.ts.
  */
 import type {CourseFolder} from '../course-folder/course';
@@ -9,21 +9,25 @@ import {rosterColumn} from '../inputs/lists/titles';
 import {isInSection, listTutorGroupsOf} from '../people/listed-sections';
 import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../people/section-cells';
 import type {ClassGrades} from '../points/class-grades';
-import {ALL_LABS} from '../reports/items/item';
+import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
-import {joinedItem, listingItem} from '../reports/items/make';
+import {joinedItem, listingItem, withCause} from '../reports/items/make';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Item[] {
-  if (Object.keys(policy.sections ?? {}).length === 0) return [];
+  const sections = Object.values(policy.sections ?? {});
+  const labs = joinLabs(sections.map(section => Object.keys(section.labs).map(Number)));
+  if (labs.length === 0) return [];
   const members = people.standings.flatMap(({name, person}) =>
     listTutorGroupsOf(person.student, policy).map(section => ({section, submission: name})));
-  const items = members.filter(({section}) => !isSectionOfPolicy(section, policy))
+  const subjects = members.filter(({section}) => !isSectionOfPolicy(section, policy))
     .filter(member =>
       !members.some(other => other !== member && isSameSection(other.section, member.section)))
-    .map(({section, submission}) => ({shown: `${section} (${submission})`, submission, labs: ALL_LABS}));
-  return listingItem('These tutor groups have only one student and no dates of their own, so ' +
-    'they may be misspelled (correct them, or add "NAME": {"labs": {}} to the policy\'s sections)',
-  items, 'tutor-group');
+    .map(({section, submission}) =>
+      ({shown: `${section} (${submission})`, submission, detail: `in "${section}"`, labs}));
+  const cause = 'These tutor groups have only one student and no dates of their own, so they may ' +
+    'be misspelled';
+  const what = `${cause} (correct them, or add "NAME": {"labs": {}} to the policy's sections)`;
+  return withCause(listingItem(what, subjects, 'tutor-group'), cause);
 }
 
 /** Only the first column of tutor groups counts, but the policy may mean another one. */
@@ -39,5 +43,5 @@ export function findIgnoredSectionColumns(course: CourseFolder): readonly Item[]
   const notes = ignored.filter(disagrees).map(column =>
     `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
     'also names groups of course.json. Rename the column that you do not mean');
-  return joinedItem(notes, {kind: 'tutor-group', labs: ALL_LABS});
+  return joinedItem(notes, {kind: 'class-list', labs: ALL_LABS});
 }

@@ -13,15 +13,14 @@ import type {Grade} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {areSamePeople} from '../people/declared-teams';
 import type {TeamPart} from '../people/declared-teams';
-import {hasMoodleName} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM} from '../points/confirmations';
-import type {Item} from '../reports/items/item';
-import {describeHandIn, listingItem, unlessConfirmed} from '../reports/items/make';
+import {joinLabs} from '../reports/items/item';
+import type {Item, ItemLabs} from '../reports/items/item';
+import {describeOwners, listingItem, unlessConfirmed, withCause} from '../reports/items/make';
 
 /** @param moves the lines about the points that the edit moves. */
 export function describeTeamEdit(
@@ -68,19 +67,22 @@ export function findTeamItems(grades: ClassGrades): readonly Item[] {
   return [...findDifferences(grades), ...findOtherOwners(grades)];
 }
 
+export function listTeamLabs({settings, folder}: CourseFolder): ItemLabs {
+  return joinLabs(readTeamRanges(settings.teams ?? {}, folder).map(({labs}) => labs));
+}
+
 export function findTeamSlips(course: CourseFolder, grades: ClassGrades): readonly Item[] {
-  const items = (course.classList().teamSlips ?? []).flatMap(({kind, shown, members, labs}) => {
+  const {teamSlips = []} = course.classList();
+  const subjects = teamSlips.flatMap(({kind, place, fault, members, labs}) => {
     const people = members.flatMap(({student}) =>
       (student === undefined ? [] : grades.people.find({student, submission: ''})));
     const inDoubt = labs.filter(lab => kind !== 'team of one' ||
       people.some(person => hasMissed(grades.gradeOf(person), lab)));
     if (inDoubt.length === 0) return [];
-    return unlessConfirmed({shown, labs: inDoubt}, {kind, people, facts: []}, grades);
+    const subject = {name: place, detail: fault, shown: `${place}: ${fault}`, labs: inDoubt};
+    return unlessConfirmed(subject, {kind, people, facts: []}, grades);
   });
-  return listingItem('Possible slips in the teams', items,
-    'teams-file',
-    'Correct the line (a student who works alone has an empty cell), and run course report. If ' +
-    `it is right, run ${HOW_TO_CONFIRM}`);
+  return listingItem('Possible slips in the teams', subjects, 'teams-file');
 }
 
 /** `missed` would not do, because it needs a due date. */
@@ -92,37 +94,38 @@ function hasMissed(grade: Grade | undefined, lab: number): boolean {
 
 function findOtherOwners(grades: ClassGrades): readonly Item[] {
   const changesByLab = Map.groupBy(findUnseenOwnerChanges(grades.people), ({lab}) => lab);
-  const items = [...changesByLab].flatMap(([lab, own]) => {
+  const subjects = [...changesByLab].flatMap(([lab, own]) => {
     const moves = [...new Set(own.map(describeChange))];
     const facts = [...new Set(own.map(({submission, before, after}) =>
       JSON.stringify([submission, before.length, after.length])))].sort();
     const people = [...new Set(own.flatMap(({before, after}) => [...before, ...after]))];
     const [grade] = people.flatMap(person => grades.gradeOf(person) ?? []);
     if (grade === undefined) return [];
-    // A lab's file of teams is right or wrong as a whole, so the lab is one item.
-    const item = {shown: nameList(moves), submission: grade.submission, labs: [lab]};
-    return unlessConfirmed(item, {kind: 'owners', people, facts}, grades);
+    // A lab's file of teams is right or wrong as a whole, so the lab has one code.
+    const subject = {
+      name: `the teams of lab ${lab}`, detail: moves.join('; '), shown: nameList(moves),
+      submission: grade.submission, labs: [lab],
+    };
+    return unlessConfirmed(subject, {kind: 'owners', people, facts}, grades);
   });
-  return listingItem('Graded with other teams than this course declares (correct the file of ' +
-    `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,
-  'team-differs');
+  const cause = 'Graded with other teams than this course declares';
+  const what = `${cause} (correct the file of teams, or see course status team-differs)`;
+  return withCause(listingItem(what, subjects, 'team-differs'), cause);
 }
 
 /** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */
 function findDifferences(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
   if (people.teams.all.length === 0) return [];
-  const items = people.parts.flatMap(part => part.handIn.assignment
+  const subjects = people.parts.flatMap(part => part.handIn.assignment
     .filter(lab => !people.isWithdrawn(part.handIn, lab) && differsFromTeams(part, lab, people))
-    .map(lab => ({
-      ...describeHandIn(part.handIn, grades), labs: [lab],
-      shown: `${part.handIn.submission} in lab ${lab} counts for ${listOwners(part.owners)}`,
-    })));
-  const list = hasMoodleName(items.map(({shown}) => shown))
-    ? 'a worksheet (--moodle) or a --roster' : 'a --roster';
-  return listingItem('Not as the teams are declared', items,
-    'team-differs',
-    `Correct the file of teams, or grade that download again with ${list} that agrees with it`);
+    .flatMap(lab => {
+      const {handIn, owners} = part;
+      const shown = `${handIn.submission} in lab ${lab} counts for ${listOwners(owners)}`;
+      const detail = `has the points of ${handIn.submission} in lab ${lab}`;
+      return describeOwners(handIn, grades).map(owner => ({...owner, shown, detail, labs: [lab]}));
+    }));
+  return listingItem('Not as the teams are declared', subjects, 'team-differs');
 }
 
 function differsFromTeams({handIn, owners}: TeamPart, lab: number, people: People): boolean {

@@ -4,7 +4,7 @@
  * A due date follows a corrected zone at once, but a hand-in keeps the offset of its grading. The
  * journal does not say whether a list had that offset, so only grading again can settle it.
  * Promises: pure. No points change.
- * Read next: model/zone-names.ts; course-items.ts, which collects all matters.
+ * Read next: model/zone-names.ts; course-items.ts, which collects all items.
  */
 import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
@@ -23,7 +23,7 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
-import {listingItem, withTeam} from '../reports/items/make';
+import {listingItem, withCause, withTeam} from '../reports/items/make';
 
 const MINUTE_MS = 60_000;
 
@@ -53,12 +53,15 @@ function findShiftedTimes(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
     const ofLab = runs.filter(({labs}) => labs.includes(lab));
     if (ofLab.every(({policy}) => policy.timeZone === timeZone)) return [];
-    const items = grades.grades.filter(grade => hasShiftedTime(grade, lab, {grades, runs: ofLab}))
+    const subjects = grades.grades
+      .filter(grade => hasShiftedTime(grade, lab, {grades, runs: ofLab}))
       .map(({submission}) => withTeam({submission, labs: [lab]}, grades));
-    return listingItem(`Lab ${lab} was graded under another time zone, and its local times ` +
-      'were read by that one. The difference changes the lateness of', items,
-    'odd-time',
-    `Repeat course grade ${lab} with the same files, and the same --roster, --moodle or --at`);
+    const what = `Lab ${lab} was graded under another time zone, and its local times were read ` +
+      'by that one. The difference changes the lateness of';
+    const cause = `Lab ${lab} was graded under another time zone, which changes their lateness`;
+    const remedy =
+      `Repeat course grade ${lab} with the same files, and the same --roster, --moodle or --at`;
+    return withCause(listingItem(what, subjects, 'odd-time', remedy), cause);
   });
 }
 

@@ -34,7 +34,9 @@ export interface TeamLine {
 export interface TeamSlip {
   /** A 'team of one' is only a doubt once one of the members has missed a lab. */
   readonly kind: 'extra cells' | 'team for singles' | 'no pairs' | 'team of one';
-  readonly shown: string;
+  /** The file and the line: 'pairs.csv:4'. */
+  readonly place: string;
+  readonly fault: string;
   readonly members: readonly Member[];
   readonly labs: readonly number[];
 }
@@ -91,9 +93,9 @@ export class TeamsFile {
 
   findSlips(lines: readonly TeamLine[], labs: readonly number[]): readonly TeamSlip[] {
     const slips: TeamSlip[] = [];
-    const add = (kind: TeamSlip['kind'], own: readonly TeamLine[], text: string): void => {
+    const add = (kind: TeamSlip['kind'], own: readonly TeamLine[], fault: string): void => {
       const place = `${this.shown}:${this.table.rows[own[0]?.row ?? 0]?.line ?? 1}`;
-      slips.push({kind, labs, members: own.map(({member}) => member), shown: `${place}: ${text}`});
+      slips.push({kind, labs, members: own.map(({member}) => member), place, fault});
     };
     // A spreadsheet pads the header with empty titles.
     const width = this.table.header.findLastIndex(Boolean) + 1;

@@ -50,7 +50,7 @@ async function expectRemedy(
   const items = findOwn();
   expect(items, `items of the kind ${kind}`).to.not.have.lengthOf(0);
   const said = items.flatMap(({text, details = [text], remedy: own = ''}) => [...details, own]);
-  expect([row.next, ...row.choices, ...said].join(' ')).to.include(remedy.advice);
+  expect([row.next, ...row.choices, row.confirmIf, ...said].join(' ')).to.include(remedy.advice);
 
   const named = items.flatMap(listSubmissions);
   const before = listOthersCells(trial, ({grade}) => !named.includes(grade.submission));

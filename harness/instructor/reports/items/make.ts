@@ -41,7 +41,8 @@ export function listingItem(
 ): readonly Item[] {
   if (subjects.length === 0) return [];
   const text = `${what}: ${nameList(listShown(subjects))}`;
-  return [{text, details: [what], remedy, quotesNobody: true, ...summarizeSubjects(subjects, kind)}];
+  const summary = summarizeSubjects(subjects, kind);
+  return [{text, details: [what], remedy, quotesNobody: true, ...summary}];
 }
 
 /** Makes one item of several notes, and none if there are no notes. */
@@ -97,6 +98,19 @@ export function describeHandIn(handIn: HandIn, {people, gradeOf}: ClassGrades): 
   const [owner] = people.ownersOf(handIn);
   const submission = owner && gradeOf(owner)?.submission;
   return {shown: handIn.submission, submission, labs: handIn.assignment};
+}
+
+/** Returns a subject for each owner. A text shows them as the one submission. */
+export function describeOwners(handIn: HandIn, {people, gradeOf}: ClassGrades): readonly Subject[] {
+  const {submission: shown, assignment: labs} = handIn;
+  const names = new Set(people.ownersOf(handIn).flatMap(owner => gradeOf(owner)?.submission ?? []));
+  if (names.size === 0) return [{name: shown, labs}];
+  return [...names].map(submission => ({shown, submission, labs}));
+}
+
+/** Gives the cause alone to items whose text also has advice or names. */
+export function withCause(items: readonly Item[], ...details: readonly string[]): readonly Item[] {
+  return items.map(item => ({...item, details}));
 }
 
 /** Gives an item one code, and returns no item once staff have confirmed it. */
