@@ -12,11 +12,10 @@ import {oneLine} from '../model/plain-text';
 import {worthOf} from '../model/policy';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
+import {advisingItem} from '../reports/items/advising-item';
 import type {Item} from '../reports/items/item';
-import {
-  joinedItem, listingItem, listShown, summarizeSubjects, unlessConfirmed,
-} from '../reports/items/make';
+import {joinedItem, listShown, summarizeSubjects, unlessConfirmed} from '../reports/items/make';
 import {listGradings} from './download-findings';
 import type {GradingAct} from './download-findings';
 
@@ -51,14 +50,16 @@ export function findDownloadGaps(
     }
   }
   const isCourse = canConfirm(grades);
-  const ifLost = isCourse ? `if the download is lost, run ${HOW_TO_CONFIRM}; otherwise ` : '';
-  const byRemedy =
-    Map.groupBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
-  return [...byRemedy].flatMap(([remedy, own]) => listingItem(
-    remedy,
-    own.flatMap(({grade, lab, line}) => unlessConfirmed({submission: grade.submission, labs: [lab]},
-      {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]}, grades)),
-    'not-graded'));
+  const advised = gaps.map(gap => ({...gap, advice: describeRemedy(gap, gradings, isCourse)}));
+  return [...Map.groupBy(advised, ({why, advice}) => `${why} ${advice}`).values()].flatMap(own => {
+    const {why: cause, advice} = own[0]!;
+    const subjects = own.flatMap(({grade, lab, line}) => {
+      const doubt = {kind: 'gap', facts: [line.digest, dueDateOf(grade, lab, grades)]};
+      return unlessConfirmed({submission: grade.submission, labs: [lab]}, doubt, grades);
+    });
+    return advisingItem({cause, advice}, subjects, 'not-graded')
+      .map(item => ({...item, remedy: `To grade it, ${advice}`}));
+  });
 }
 
 export function findDoubtfulPushes(grades: ClassGrades): readonly Item[] {
@@ -66,17 +67,18 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Item[] {
     attempts.listDoubts().map(doubt => ({submission, lab, ...doubt})));
   // One push may count for several labs.
   const byText = Map.groupBy(pushes, ({submission, why}) => oneLine(`${submission}: ${why}`));
-  const items = [...byText].flatMap(([shown, own]) => {
+  const subjects = [...byText].flatMap(([shown, own]) => {
+    const {submission, why} = own[0]!;
     const labs = [...new Set(own.map(({lab}) => lab))];
-    const item = {shown, submission: own[0]!.submission, labs};
     const facts = [...new Set(own.map(({push}) => push))].sort();
-    return unlessConfirmed(item, {kind: 'push', facts}, grades);
+    const subject = {submission, shown, detail: oneLine(why), labs};
+    return unlessConfirmed(subject, {kind: 'push', facts}, grades);
   });
-  const summary = summarizeSubjects(items, 'odd-time');
-  let remedy = 'Correct or delete such a push in the download, and grade that again';
-  if (canConfirm(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
-  return joinedItem(listShown(items), summary)
-    .map(matter => ({...matter, ...summary, text: `${matter.text}. ${remedy}`}));
+  const summary = summarizeSubjects(subjects, 'odd-time');
+  const details = ['These pushes may have a wrong time, or may not be meant to count'];
+  const remedy = 'Correct or delete such a push in the download, and grade that again';
+  return joinedItem(listShown(subjects), summary, remedy)
+    .map(item => ({...item, ...summary, details, text: `${item.text}. ${remedy}`}));
 }
 
 function dueDateOf({ownDueDates = []}: Grade, lab: number, {run}: ClassGrades): string | undefined {

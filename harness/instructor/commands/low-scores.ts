@@ -2,7 +2,7 @@
  * Lists the written labs that fail most of their tests, because one small slip can cause that.
  *
  * Only a person can tell a slip from missing work, so no points are added.
- * Promises: one matter per lab, and one more for the uploads that lack a file. None stands in the
+ * Promises: one item per lab, and one more for the uploads that lack a file. None stands in the
  * way of an upload of grades. A confirmation holds for the files that it was given for, whoever
  * joins or leaves the list.
  * Read next: result-items.ts; course-confirm.ts; points/marked-by-hand.ts.
@@ -12,31 +12,18 @@ import {roundPoints} from '../../scenario/points';
 import {sumOf} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM, mayConfirmByText} from '../points/confirmations';
+import {mayConfirmByText} from '../points/confirmations';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import {notLoaded} from '../points/not-loaded';
 import type {Item, Subject} from '../reports/items/item';
 import {
-  asHarmless, findTeam, listingItem, offerConfirmation, summarizeSubjects, unlessConfirmed,
+  findTeam, listingItem, offerConfirmation, summarizeSubjects, unlessConfirmed,
 } from '../reports/items/make';
 import {describeMissingFiles} from '../reports/missing-file-words';
 
 const KIND = 'low score';
-const ADVICE = 'One small slip can cost that much, so read the code';
 const ASK_FOR_FILE = 'The student may still have the file. If it should count, add it to the ' +
-  'submission, and grade that with --at and a time just after the original\'s';
-const HOW_TO_ACCEPT =
-  `A mark takes a student off this list. To accept all these scores, run ${HOW_TO_CONFIRM}`;
-const WITH_SLIP = {
-  fact: 'compile and meet no todo, but',
-  inCourse: `${ADVICE} with course open, and use the rubric to give points back`,
-  elsewhere: `${ADVICE}. In a course, you can use the rubric to give points back`,
-};
-const WITHOUT_FILE = {
-  fact: 'lack a file, and',
-  inCourse: ASK_FOR_FILE,
-  elsewhere: 'The student may still have the file. If it should count, add it and grade again',
-};
+  'submission, and grade that with a time just after the original\'s';
 
 interface LowScore extends Subject {
   readonly lab: number;
@@ -48,9 +35,9 @@ export function findLowScores(grades: ClassGrades): readonly Item[] {
   const scores = grades.grades.flatMap(grade =>
     grade.labs.flatMap(lab => findUnconfirmed(grade, lab, grades)));
   const byLab = Map.groupBy(scores.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
-  return asHarmless([...byLab].flatMap(([lab, ofLab]) =>
+  return [...byLab].flatMap(([lab, ofLab]) =>
     [...Map.groupBy(ofLab, ({lacksFile}) => lacksFile).values()]
-      .flatMap(alike => listScoresOfLab(lab, alike, grades))));
+      .flatMap(alike => listScoresOfLab(lab, alike, grades)));
 }
 
 function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): readonly LowScore[] {
@@ -60,12 +47,12 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
   if (parts.length === 0) return [];
   const lacksFile = parts.some(({tests}) => tests.some(test => test.rule === MISSING_FILE));
   const missing = lacksFile ? describeMissingFiles(graded) : [];
-  const facts = [...parts.map(({text}) => text), ...missing].join(', ');
-  const item = {submission, labs: [lab], shown: `${submission} (${facts})`};
+  const detail = [...parts.map(({text}) => text), ...missing].join(', ');
+  const subject = {submission, detail, labs: [lab]};
   const isMarked = findMarkedLabs(grades, grade).includes(lab);
   // The doubt names no people, so that a new id or a new partner does not bring it back.
-  const doubt = {kind: KIND, people: [], concerns: findTeam(item, grades), facts: [checksum]};
-  return unlessConfirmed(item, doubt, grades)
+  const doubt = {kind: KIND, people: [], concerns: findTeam(subject, grades), facts: [checksum]};
+  return unlessConfirmed(subject, doubt, grades)
     .filter(({code}) => code === undefined || !wasEverConfirmed(code, grade, grades))
     .map(coded => ({...coded, lab, isMarked, lacksFile}));
 }
@@ -102,16 +89,17 @@ function hasJudgedWrittenCode(test: ScenarioGrade): boolean {
   return test.verdict !== 'not written' && test.cause !== 'grader' && notLoaded(test) === undefined;
 }
 
-/** The matter's code confirms each submission by itself, also those that a mark hides. */
+/** The item's code confirms each submission by itself, also those that a mark hides. */
 function listScoresOfLab(
   lab: number, scores: readonly LowScore[], grades: ClassGrades,
 ): readonly Item[] {
-  const listed = scores.filter(({isMarked}) => !isMarked).map(({code: _code, ...item}) => item);
-  const {fact, inCourse, elsewhere} = scores[0]!.lacksFile ? WITHOUT_FILE : WITH_SLIP;
+  const listed = scores.filter(({isMarked}) => !isMarked)
+    .map(({code: _code, ...subject}) => subject);
+  const {lacksFile} = scores[0]!;
+  const fact = lacksFile ? 'lack a file, and' : 'compile and meet no todo, but';
   const what = `In lab ${lab}, these ${fact} earn less than half of the tests' points`;
-  const remedy = canConfirm(grades) ? `${inCourse}. ${HOW_TO_ACCEPT}` : elsewhere;
   const {codedItems = []} = summarizeSubjects(scores, 'low-score');
   const doubt = {kind: KIND, lab, facts: [codedItems.map(({code}) => code).sort()]};
-  return listingItem(what, listed, 'low-score', remedy)
-    .flatMap(matter => offerConfirmation({...matter, codedItems}, doubt, grades));
+  return listingItem(what, listed, 'low-score', lacksFile ? ASK_FOR_FILE : undefined)
+    .flatMap(item => offerConfirmation({...item, codedItems}, doubt, grades));
 }

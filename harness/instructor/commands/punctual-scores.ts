@@ -13,22 +13,20 @@ import type {Grade} from '../model/grade';
 import {courseMoment, labClock} from '../model/lateness';
 import type {Policy} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming} from '../points/confirmations';
+import {advisingItem} from '../reports/items/advising-item';
 import type {Item, Subject} from '../reports/items/item';
-import {listingItem, unlessConfirmed} from '../reports/items/make';
+import {unlessConfirmed} from '../reports/items/make';
 
 export function findPunctualScores(grades: ClassGrades): readonly Item[] {
-  const items = grades.grades.flatMap(grade => {
+  const subjects = grades.grades.flatMap(grade => {
     const handIns = grades.standingOf(grade).handIns;
     const exported = handIns.filter(({stated}) => stated.platformScores !== undefined);
     const newestByLabs = new Map(exported.map(handIn => [handIn.asked.join(), handIn]));
     return [...newestByLabs.values()].flatMap(handIn => compareWithPunctual(handIn, grade, grades));
   });
-  const what = 'These submissions are late, and Gradescope has a punctual one with more points ' +
-    '(activate that one there, export again, and grade the new export' +
-    `${adviseConfirming('if the late one should count,', grades)})`;
-  return listingItem(what, items,
-    'other-attempt');
+  const cause = 'These submissions are late, and Gradescope has a punctual one with more points';
+  const advice = 'activate that one there, export again, and grade the new export';
+  return advisingItem({cause, advice}, subjects, 'other-attempt');
 }
 
 function compareWithPunctual(
@@ -47,10 +45,10 @@ function compareWithPunctual(
   if (isGraded || roundPoints(best.score) <= points) return [];
   const {submission} = grade;
   const moment = courseMoment(best.submittedAt, labClock(grade, labs[0]!));
-  const shown = `${submission} (${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, ` +
-    `${roundPoints(best.score)} points on ${moment}, now ${points})`;
+  const detail = `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, ` +
+    `${roundPoints(best.score)} points on ${moment}, now ${points}`;
   const doubt = {kind: 'better on time', facts: [best.submittedAt, submittedAt]};
-  return unlessConfirmed({shown, submission, labs}, doubt, grades);
+  return unlessConfirmed({submission, detail, labs}, doubt, grades);
 }
 
 function isLate(

@@ -11,9 +11,10 @@ import {labInputsKey} from '../journal/lab-inputs';
 import {settledPoints} from '../model/grade';
 import type {Grade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
-import {adviseConfirming, canConfirm} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
+import {advisingItem} from '../reports/items/advising-item';
 import type {Item, Subject} from '../reports/items/item';
-import {asHarmless, listingItem, unlessConfirmed} from '../reports/items/make';
+import {asHarmless, unlessConfirmed} from '../reports/items/make';
 
 interface LabOfTeam {
   readonly lab: number;
@@ -30,19 +31,16 @@ interface Rival {
 const DIFFERENT_WORK = 'Members of one team have uploaded different work';
 
 export function findRivalUploads(grades: ClassGrades): readonly Item[] {
-  const items = grades.grades
+  const subjects = grades.grades
     .flatMap(grade => grade.labs.flatMap(({lab}) => describeRivals({lab, grade, grades})));
-  const howToRemove = canConfirm(grades)
+  const advice = canConfirm(grades)
     ? 'course withdraw STUDENT LAB CHECKSUM takes one out'
     : 'if the wrong one counts, override its points in the policy';
-  const remedy = howToRemove + adviseConfirming('if the right one counts,', grades);
   return [
-    ...listingItem(`${DIFFERENT_WORK}, and the one that counts earns less (${remedy})`,
-      items.filter(({isLoss}) => isLoss),
-      'other-attempt'),
-    ...asHarmless(listingItem(`${DIFFERENT_WORK}, and the best one counts (${remedy})`,
-      items.filter(({isLoss}) => !isLoss),
-      'other-attempt')),
+    ...advisingItem({cause: `${DIFFERENT_WORK}, and the one that counts earns less`, advice},
+      subjects.filter(({isLoss}) => isLoss), 'other-attempt'),
+    ...asHarmless(advisingItem({cause: `${DIFFERENT_WORK}, and the best one counts`, advice},
+      subjects.filter(({isLoss}) => !isLoss), 'other-attempt')),
   ];
 }
 
@@ -59,8 +57,8 @@ function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss:
   const team = [...new Set(rivals.flatMap(({handIn}) => grades.people.ownersOf(handIn)))];
   const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({handIn}) => handIn.digest)]};
   const shown = `lab ${lab}, ${scores.join(' and ')}`;
-  return unlessConfirmed({shown, submission: grade.submission, labs: [lab]}, doubt, grades)
-    .map(item => ({...item, isLoss}));
+  const subject = {submission: grade.submission, shown, detail: shown, labs: [lab]};
+  return unlessConfirmed(subject, doubt, grades).map(open => ({...open, isLoss}));
 }
 
 /** Each uploader has one rival: the upload that would count if nobody else had uploaded. */

@@ -1,7 +1,7 @@
 /**
  * Lists the work whose points wait for a hand-in time, and says how to give one.
  *
- * Read next: points/undated-work.ts; result-items.ts, which collects all matters.
+ * Read next: points/undated-work.ts; result-items.ts, which collects all items.
  */
 import type {Grade} from '../model/grade';
 import {coveredTime} from '../model/lateness';
@@ -11,22 +11,24 @@ import {canConfirm} from '../points/confirmations';
 import {isAnonymous} from '../reports/anonymous-view';
 import type {Item} from '../reports/items/item';
 import {listingItem, withTeam} from '../reports/items/make';
-import {nameTimesRoster} from '../reports/times-roster';
+import {nameTimesRoster, notesOnRosterRows} from '../reports/times-roster';
 
 export function findUndatedWork(grades: ClassGrades): readonly Item[] {
   const waiting = grades.grades.flatMap(grade =>
     (grade.awaitingTime ?? []).map(lab => ({grade, lab})));
   const byLab = Map.groupBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
   return [...byLab].flatMap(([lab, own]) => {
-    const items = own.map(({grade: {submission, late}}) => {
+    const subjects = own.map(({grade: {submission, late}}) => {
       // The lab may turn out to need the free days that another lab has used.
       const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
       return withTeam({submission, labs: [lab, ...rivals]}, grades);
     });
-    const what = `Lab ${lab} is graded, but its points wait for a hand-in time. ${
-      adviseOnTimes(lab, own.map(({grade}) => grade), grades)}. Waiting`;
-    return listingItem(what, items,
-      'no-time');
+    const waiting = own.map(({grade}) => grade);
+    const cause = `Lab ${lab} is graded, but its points wait for a hand-in time`;
+    const advice = adviseOnTimes(lab, waiting, grades);
+    const details = [cause, ...notesOnRosterRows(lab, grades)];
+    return listingItem([...details, advice, 'Waiting'].join('. '), subjects, 'no-time', advice)
+      .map(item => ({...item, details}));
   });
 }
 

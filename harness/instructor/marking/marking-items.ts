@@ -1,28 +1,31 @@
 /**
  * Lists what is unfinished in the marking by hand, for `course status` and the class page.
  *
- * Read next: commands/course-reports.ts, which collects all matters.
+ * Read next: commands/course-reports.ts, which collects all items.
  */
 import {findLab} from '../../scenario/labs';
 import {counted} from '../../world/text-layout';
 import {columnPoints, columnsOfClass} from '../model/extras';
 import {settledPoints} from '../model/grade';
+import type {Grade} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {worthOf} from '../model/policy';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
+import {findOpen} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {listClassRows} from '../reports/anonymous-view';
-import {ALL_LABS} from '../reports/items/item';
+import {advisingItem} from '../reports/items/advising-item';
 import type {Item, ItemLabs, Subject} from '../reports/items/item';
-import {asRepeated, listingItem} from '../reports/items/make';
+import {asRepeated} from '../reports/items/make';
 import {isWaitingSender} from '../reports/senders';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
 import {findLackingMembers} from './lacking-entries';
-import {describeDispute, KIND_WORDS, quoteValue} from './marking-words';
+import {
+  describeDispute, describeSides, describeSubject, KIND_WORDS, quoteValue,
+} from './marking-words';
 import {findOutdatedMarks, hasDoubledAdjustment} from './outdated-marks';
 import type {OutdatedMark} from './outdated-marks';
 import {countingChecksum, listSheetStudents} from './sheet-students';
@@ -34,20 +37,19 @@ export function findMarkingItems(grades: ClassGrades): readonly Item[] {
 
 export function findUnsettledMarks(grades: ClassGrades): readonly Item[] {
   const outdated = findOutdatedMarks(grades);
-  const listItems = (cause: OutdatedMark['cause']): readonly Subject[] => {
+  const listOutdated = (cause: OutdatedMark['cause']): readonly Subject[] => {
     const marks = outdated.filter(mark => mark.cause === cause);
     return [...Map.groupBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
       .map(own => describeOutdatedRow(grades, own));
   };
   const excess = listSheetStudents(grades).flatMap(student => listExcess(grades, student));
   const advice = 'change or keep them with course open, or in a new sheet';
+  const stale = 'These marks still count, but were given on another submission';
+  const high = 'These marks now take a lab or a column above its maximum';
   return [
     ...findDisputedMarks(grades),
-    ...listingItem(`These marks still count, but were given on another submission (${advice})`,
-      listItems('other submission'),
-      'stale-mark'),
-    ...listingItem(`These marks now take a lab or a column above its maximum (${advice})`,
-      [...listItems('above maximum'), ...excess],
+    ...advisingItem({cause: stale, advice}, listOutdated('other submission'), 'stale-mark'),
+    ...advisingItem({cause: high, advice}, [...listOutdated('above maximum'), ...excess],
       'above-maximum'),
   ];
 }
@@ -58,15 +60,22 @@ function listExcess(grades: ClassGrades, {grade, label}: SheetStudent): readonly
   const doubled = grades.labs.flatMap(({lab, pointsMost}) => {
     const points = settledPoints(grade, lab) ?? 0;
     if (points <= pointsMost || !hasDoubledAdjustment(grade, lab)) return [];
-    const shown = `${label} has ${points} of ${pointsMost} points in lab ${lab} ` +
-      '(an adjustment was entered twice; see course history)';
-    return {shown, submission, labs: [lab]};
+    const score = `${points} of ${pointsMost} points in lab ${lab}`;
+    const why = 'an adjustment was entered twice; see course history';
+    const shown = `${label} has ${score} (${why})`;
+    return {submission, shown, detail: `${score}: ${why}`, labs: [lab]};
   });
   const lowered = columns.filter(({points, pointsMost}) => points > pointsMost).map(column => {
-    const why = `${oneLine(column.title)} is ${column.points} of ${column.pointsMost}`;
-    return {shown: `${label} (${why}, and cannot be kept)`, submission, labs: ALL_LABS};
+    const {name, title, points, pointsMost} = column;
+    const detail = `${oneLine(title)} is ${points} of ${pointsMost}, and cannot be kept`;
+    return {submission, shown: `${label} (${detail})`, detail, labs: findColumnLabs(grades, name)};
   });
   return [...doubled, ...lowered];
+}
+
+function findColumnLabs({run}: ClassGrades, name: string): readonly number[] {
+  const lab = run.policy.columns?.[name]?.lab;
+  return lab === undefined ? [] : [lab];
 }
 
 /** @param marks those of one student in one lab. */
@@ -80,8 +89,9 @@ function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]
     const result = `${settledPoints(grade, lab)} of ${pointsMax}`;
     return `${KIND_WORDS[kind]} ${points}, which makes ${result}`;
   });
-  const shown = oneLine(`${label} in lab ${lab} (${[...new Set(words)].join('; ')})`, Infinity);
-  return {shown, submission: grade.submission, labs: [lab]};
+  const detail = oneLine([...new Set(words)].join('; '), Infinity);
+  const shown = oneLine(`${label} in lab ${lab} (${detail})`, Infinity);
+  return {submission: grade.submission, shown, detail, labs: [lab]};
 }
 
 export function findUnmarked(grades: ClassGrades): readonly Item[] {
@@ -91,18 +101,21 @@ export function findUnmarked(grades: ClassGrades): readonly Item[] {
 }
 
 function findGroupGaps(grades: ClassGrades, lab: number): readonly Item[] {
-  const items = findLackingMembers(grades, lab).flatMap(({member, entries}) => {
+  const subjects = findLackingMembers(grades, lab).flatMap(({member, entries}) => {
     const {grade, label, person} = member;
     const ids = entries.map(({id}) => id).sort();
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
-    const shown = oneLine(`${label} (${[...lacking].join('; ')})`, Infinity);
+    const detail = oneLine([...lacking].join('; '), Infinity);
+    const shown = oneLine(`${label} (${detail})`, Infinity);
     const former = [['lacking', [], lab, [label, ...ids]], ['lacking', lab, label, ...ids]];
     const open = findOpen({kind: 'lacking', people: [person], lab, facts: ids, former}, grades);
-    return open === undefined ? [] : {shown, submission: grade.submission, labs: [lab], ...open};
+    if (open === undefined) return [];
+    return {submission: grade.submission, shown, detail, labs: [lab], ...open};
   });
-  return listingItem(`In lab ${lab}, these students lack entries that their group has (give ` +
-    `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
-  'unmarked').map(matter => ({...matter, topic: 'all that the group has'}));
+  return advisingItem({
+    cause: `In lab ${lab}, these students lack entries that their group has`,
+    advice: 'give them on the student\'s page in course open',
+  }, subjects, 'unmarked').map(item => ({...item, topic: 'work that their group has marks for'}));
 }
 
 /** Leaves out the students who are listed for a column. */
@@ -129,7 +142,8 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Item[] {
   const text = `${headline}, whose rubric is in use (mark them with course open): ${
     nameBySection(unmarked)}`;
   const about = listSubjects(unmarked, [lab]);
-  return [{kind: 'unmarked', topic: 'the rubric', labs: [lab], about, text, ...open}];
+  const details = [`The rubric of lab ${lab} is in use, but nobody has marked this work`];
+  return [{kind: 'unmarked', topic: 'the rubric', labs: [lab], about, text, details, ...open}];
 }
 
 /** Each upload counts once and has no name, so the reveal of names or teams changes nothing. */
@@ -147,11 +161,12 @@ function listChecksums(
 function findColumnGaps(grades: ClassGrades): readonly Item[] {
   const rows = listClassRows(grades);
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
-    const lab = grades.run.policy.columns?.[name]?.lab;
+    const labs = findColumnLabs(grades, name);
+    const [lab] = labs;
     const unmarked = listSheetStudents(grades)
       .filter(({grade}) => (lab === undefined ? !grade.isUnlisted : rows.hasRow(grade, lab)))
       .filter(({grade}) => !isWaitingSender(grade))
-      .filter(({grade}) => lab === undefined || grade.excused?.includes(lab) !== true)
+      .filter(({grade}) => lab === undefined || needsMarks(grade, lab))
       .filter(({grade}) => columnPoints(grade, name) === undefined);
     if (unmarked.length === 0) return [];
     const verb = unmarked.length === 1 ? 'has' : 'have';
@@ -159,10 +174,16 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
     const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${column}`;
     const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
       `open or course sheet): ${nameBySection(unmarked)}`;
-    const labs = lab === undefined ? ALL_LABS : [lab];
+    const details = [`Others have a mark for ${column}. Until these students have one, it is ` +
+      'not in their maximum'];
     const about = listSubjects(unmarked, labs);
-    return {kind: 'unmarked', topic: `"${oneLine(title)}"`, labs, about, text} as const;
+    return {kind: 'unmarked', topic: `"${oneLine(title)}"`, labs, about, text, details} as const;
   });
+}
+
+/** A student with a 0 for missing work has nothing that staff could mark. */
+function needsMarks({excused = [], missed = []}: Grade, lab: number): boolean {
+  return !excused.includes(lab) && !missed.includes(lab);
 }
 
 /** Each assistant looks for their own group, so each group has its own short list. */
@@ -183,23 +204,39 @@ export function findDisputedMarks(grades: ClassGrades): readonly Item[] {
     .filter(entry => !repeatsTwin(entry))
     .filter(({subject}) => typeof subject === 'string' || !removed.has(subject))
     .filter(({column}) => column === undefined || Object.hasOwn(columns, column));
-  if (disputes.length === 0) return [];
-  // A column of the whole course can be settled in any lab.
-  const anyLab = grades.labs[0]?.lab ?? 1;
-  const labs =
-    [...new Set(disputes.map(({column = '', lab}) => columns[column]?.lab ?? (lab || anyLab)))];
-  const students = listSheetStudents(grades)
-    .filter(({person}) => disputes.some(({subject}) => subject === person));
-  const headline = `Two people changed the same ${
-    disputes.length === 1 ? 'cell' : `${disputes.length} cells`}`;
-  const isInSheet = disputes.every(({kind}) => kind !== 'item');
-  const inSheet = isInSheet ? `, or in a new sheet for lab ${labs.join(', ')}` : '';
-  const text = `${headline}, and only one value counts (settle it with course open${inSheet}): ${
-    nameList(disputes.map(entry => describeDispute(grades, entry)))}`;
-  return [{kind: 'disputed', labs, about: listSubjects(students, labs), text}];
+  const findOwnLab = ({column, lab}: Entry): number | undefined =>
+    (column === undefined ? lab : columns[column]?.lab);
+  return [...Map.groupBy(disputes, findOwnLab)]
+    .map(([lab, own]) => describeDisputes(grades, lab, own));
 }
 
+/** @param lab is undefined for the columns of no lab. */
+function describeDisputes(
+  grades: ClassGrades, lab: number | undefined, disputes: readonly Entry[],
+): Item {
+  const labs = lab === undefined ? [] : [lab];
+  const about = disputes.map((entry): Subject => {
+    const {subject} = entry;
+    const grade = typeof subject === 'string' ? undefined : grades.gradeOf(subject);
+    const who = grade ? {submission: grade.submission} : {name: describeSubject(grades, subject)};
+    return {...who, detail: describeSides(grades, entry), labs};
+  });
+  const cells = disputes.length === 1 ? 'cell' : `${disputes.length} cells`;
+  const cause = `Two people changed the same ${cells}, and only one value counts`;
+  // A column of the whole course can be settled in any lab.
+  const sheetLab = lab ?? grades.labs[0]?.lab ?? 1;
+  const isInSheet = disputes.every(({kind}) => kind !== 'item');
+  const inSheet = isInSheet ? `, or in a new sheet for lab ${sheetLab}` : '';
+  const text = `${cause} (settle it with course open${inSheet}): ${
+    nameList(disputes.map(entry => describeDispute(grades, entry)))}`;
+  return {kind: 'disputed', labs, about, text, details: [cause]};
+}
+
+/** Each assistant looks for their own group, so the full list names it if there are several. */
 function listSubjects(students: readonly SheetStudent[], labs: ItemLabs): readonly Subject[] {
-  return [...new Set(students.map(({grade}) => grade.submission))]
-    .map(submission => ({submission, labs}));
+  const sectionByName = new Map(students.map(({grade, person}) =>
+    [grade.submission, oneLine(person.student?.section ?? '')]));
+  const hasSections = new Set(sectionByName.values()).size > 1;
+  return [...sectionByName].map(([submission, section]) =>
+    ({submission, labs, ...hasSections && {detail: section || 'no group'}}));
 }

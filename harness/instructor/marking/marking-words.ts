@@ -21,12 +21,13 @@ export function describeSubject({people}: ClassGrades, subject: Subject): string
 
 /** Returns a text such as 'Code review for Ada Lovelace (s17)'. */
 export function describeEntry(grades: ClassGrades, address: Address): string {
-  const {subject, lab, kind, column: name} = address;
-  const column = name === undefined ? {lab, title: KIND_WORDS[kind]}
-    : grades.run.policy.columns?.[name];
+  return `${nameCell(grades, address)} for ${describeSubject(grades, address.subject)}`;
+}
+
+function nameCell({run}: ClassGrades, {lab, kind, column: name}: Address): string {
+  const column = name === undefined ? {lab, title: KIND_WORDS[kind]} : run.policy.columns?.[name];
   const owner = column?.lab === undefined ? '' : `lab ${column.lab}'s `;
-  const title = `${owner}${column?.title ?? name}`;
-  return `${oneLine(title)} for ${describeSubject(grades, subject)}`;
+  return oneLine(`${owner}${column?.title ?? name}`);
 }
 
 /** Returns a text such as 'Code review for Ada Lovelace (s17): 4'. */
@@ -48,8 +49,16 @@ export function quoteSide(side: Side, lengthMax = QUOTE_LENGTH_MAX): string {
 }
 
 export function describeDispute(grades: ClassGrades, entry: Entry): string {
-  const rivals = entry.rivals.map(side => quoteSide(side)).join(' or ');
-  return `${describeEntry(grades, entry)} is ${quoteSide(entry)} and not ${rivals}`;
+  return `${describeEntry(grades, entry)} is ${quoteSides(entry)}`;
+}
+
+/** Returns a dispute without its student, such as 'Code review is 4 by Kim and not 3 by Lou'. */
+export function describeSides(grades: ClassGrades, entry: Entry): string {
+  return `${nameCell(grades, entry)} is ${quoteSides(entry)}`;
+}
+
+function quoteSides(entry: Entry): string {
+  return `${quoteSide(entry)} and not ${entry.rivals.map(side => quoteSide(side)).join(' or ')}`;
 }
 
 export function nameMarker({act}: Pick<Side, 'act'>): string {

@@ -14,10 +14,25 @@ export function findRefusals(
 ): readonly LabRefusal[] {
   return labs.flatMap(lab => {
     const ofLab = handIns.filter(({assignment}) => assignment.includes(lab));
-    const newest = ofLab.findLast(handIn => !ofLab.some(other => isLater(other, handIn, lab)));
+    const newest = findNewest(ofLab, lab);
     if (newest?.refused === undefined) return [];
+    // A download that is graded again must not put its refused upload after a file from the mail.
+    if (findNewest(withoutRepeatedRefusals(ofLab, lab), lab)?.refused === undefined) return [];
     const submittedAt = ofLab.length > 1 ? statedTime(newest, lab) : undefined;
     return [{lab, reason: newest.refused, ...definedFields({submittedAt})}];
+  });
+}
+
+function findNewest(handIns: readonly HandIn[], lab: number): HandIn | undefined {
+  return handIns.findLast(handIn => !handIns.some(other => isLater(other, handIn, lab)));
+}
+
+function withoutRepeatedRefusals(handIns: readonly HandIn[], lab: number): readonly HandIn[] {
+  return handIns.filter((handIn, position) => {
+    const {submission, refused} = handIn;
+    const before = handIns.slice(0, position).findLast(other => other.submission === submission);
+    if (refused === undefined || before?.refused !== refused) return true;
+    return statedTime(before, lab) !== statedTime(handIn, lab);
   });
 }
 

@@ -15,7 +15,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {anonymizeFile, anonymizeGrade} from './anonymous-grade';
 import type {StaffGrade} from './anonymous-grade';
 import {flagsOf} from './html/flags';
-import type {Flag} from './html/flags';
+import type {FlaggedSubject} from './html/flags';
 import type {Item} from './items/item';
 import {countStudents, labState} from './lab-states';
 import type {StandingPair} from './similar-pairs';
@@ -95,13 +95,13 @@ export function listClassRows({grades, unreached = []}: ClassGrades): ClassRows 
 }
 
 /** @param flags were found in the whole grade, because confirmations depend on its texts. */
-export function flagsForStaff(flags: readonly Flag[], grade: StaffGrade): readonly Flag[] {
+export function flagsForStaff(
+  flags: readonly FlaggedSubject[], grade: StaffGrade,
+): readonly FlaggedSubject[] {
   if (grade.isAnonymized !== true) return flags;
   const reworded = flagsOf(grade);
-  return flags.map(({kind, place, labs}) => {
-    const text = reworded.find(flag => flag.kind === kind)?.text ?? '';
-    return {kind, text, ...definedFields({place, labs})};
-  });
+  return flags.map(subject =>
+    ({...subject, detail: reworded.find(({flag}) => flag === subject.flag)?.detail ?? ''}));
 }
 
 /** A text that tells of an anonymous submission may quote it, unless it only lists the name. */

@@ -67,6 +67,8 @@ export interface RefusalText {
   /** For example 'labs 1, 2', or 'lab 3 (earlier grades stand)'. */
   readonly place: string;
   readonly reason: string;
+  /** A submission that was graded alone is refused in all labs, and has no list. */
+  readonly labs?: readonly number[];
 }
 
 /** Labs that were refused for the same reason, and with the same effect, share one text. */
@@ -77,9 +79,9 @@ export function describeRefusals(grade: Grade): readonly RefusalText[] {
   return [...groups.values()].map(group => {
     const {lab, reason} = group[0]!;
     const noun = group.length === 1 ? 'lab' : 'labs';
-    const numbers = group.map(refusal => refusal.lab).join(', ');
+    const labs = group.map(refusal => refusal.lab);
     const effect = labState(grade, lab) === 'graded' ? ' (earlier grades stand)' : '';
-    return {place: `${noun} ${numbers}${effect}`, reason};
+    return {place: `${noun} ${labs.join(', ')}${effect}`, reason, labs};
   });
 }
 

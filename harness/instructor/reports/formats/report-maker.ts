@@ -15,7 +15,7 @@ import type {Doubt} from '../../points/confirmations';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
-import type {Flag} from '../html/flags';
+import type {FlaggedSubject} from '../html/flags';
 import type {FileItem, Item, Subject} from '../items/item';
 import type {UsedItem} from '../rubric-use';
 
@@ -59,7 +59,7 @@ export interface ReportContext {
   /** Returns the labs in which staff have marked the submission that counts. */
   findMarkedLabs?(grade: Grade): readonly number[];
   /** Returns the flags that staff have not settled. */
-  findFlags?(grade: Grade): readonly Flag[];
+  findFlags?(grade: Grade): readonly FlaggedSubject[];
   /** Gives an item its code, and returns no item once staff have confirmed it. */
   unlessConfirmed?(item: Subject, doubt: Doubt): readonly Subject[];
   /** A grade with its long texts and pictures, if the grades given are without them. */

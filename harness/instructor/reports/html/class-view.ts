@@ -17,7 +17,7 @@ import type {ReportContext} from '../formats/report-maker';
 import type {Item} from '../items/item';
 import type {Progress} from './class/progress-part';
 import {fileNamesOf} from './file-names';
-import type {Flag} from './flags';
+import type {FlaggedSubject} from './flags';
 import {flagsOf, listSettledFlags} from './flags';
 import type {Content} from './markup';
 import {brief, html, joined, pointsText} from './markup';
@@ -36,9 +36,9 @@ export interface Entry {
   readonly team?: string | undefined;
   readonly sections: readonly string[];
   /** What sets it apart from the rest of the class. */
-  readonly flags: readonly Flag[];
+  readonly flags: readonly FlaggedSubject[];
   /** These need no look any more, because staff have marked the submission by hand. */
-  readonly settledFlags?: readonly Flag[];
+  readonly settledFlags?: readonly FlaggedSubject[];
 }
 
 export interface ViewedLab extends Pick<LabGrade, 'lab' | 'name' | 'title' | 'pointsMost'> {
@@ -62,7 +62,7 @@ export interface ClassView {
   /** Labs that anybody was graded or refused in, in order. */
   readonly labs: readonly ViewedLab[];
   /** A flag that all have says something about the run, not about a submission. */
-  readonly common: readonly Flag[];
+  readonly common: readonly FlaggedSubject[];
   /** Lists the tutor groups of a grade's students. */
   readonly sectionsOf: (grade: Grade) => readonly string[];
 }
@@ -81,13 +81,13 @@ export function viewOf(
   const isWeak = run.length > 1 && run.every(({sandbox}) => !sandbox.isSecure);
   const labs = new Map([...refusedLabs(grades, policy), ...grades.flatMap(grade => grade.labs)]
     .map(lab => [lab.lab, lab] as const));
-  const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
+  const common = isWeak ? flagsOf(run[0]!).filter(({flag}) => flag === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
   const sectionsOf = (grade: Grade): readonly string[] => listShownSections(grade, policy);
   const entries = grades.flatMap((whole, position) => {
     if (!rows.hasAnyRow(whole, [...labs.keys()])) return [];
     const grade = rows.show(whole);
-    const own = flags[position]!.filter(({kind}) => !isWeak || kind !== 'sandbox');
+    const own = flags[position]!.filter(({flag}) => !isWeak || flag !== 'sandbox');
     const {constantTeam = studentsOf(grade), title = grade.submission} =
       context.standingOf?.(whole) ?? {};
     return {

@@ -8,6 +8,7 @@ import {gradedExtras} from '../../../model/extras';
 import type {Grade, LabGrade} from '../../../model/grade';
 import {freeTime} from '../../../model/lateness';
 import {needsUnwrittenCode} from '../../../points/missing-files';
+import {touchesLab} from '../../items/item';
 import {isWaitingSender} from '../../senders';
 import {isKnownToHaveNothing, labState} from '../../lab-states';
 import {describeMissingFiles} from '../../missing-file-words';
@@ -17,7 +18,7 @@ import {listStepSentences} from '../../step-gains';
 import {nameOf, submissionsInWords} from '../class-view';
 import type {Entry} from '../class-view';
 import {FLAG_WORDS, flagTitle} from '../flags';
-import type {Flag} from '../flags';
+import type {FlaggedSubject} from '../flags';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
 
@@ -32,8 +33,8 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
   const isMeant = (part: {readonly lab: number}): boolean => lab === undefined || part.lab === lab;
   const prefix = (number: number): string => (lab === undefined ? `Lab ${number}: ` : '');
   const labs = grade.labs.filter(isMeant);
-  const lines: Content[] = flagsInLab(entry, lab).map(flag =>
-    html`<b>${FLAG_WORDS[flag.kind].mark} ${flagTitle(flag)}:</b> ${brief(flag.text, 90)}`);
+  const lines: Content[] = flagsInLab(entry, lab).map(own =>
+    html`<b>${FLAG_WORDS[own.flag].mark} ${flagTitle(own)}:</b> ${brief(own.detail, 90)}`);
   lines.push(...labs.flatMap(graded =>
     describeMissingFiles(graded).map(fact => prefix(graded.lab) + fact)));
   if (first !== undefined && !isNotCompiling(first)) {
@@ -62,8 +63,8 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
 
 export function flagsInLab(
   {flags}: Pick<Entry, 'flags'>, lab: number | undefined,
-): readonly Flag[] {
-  return flags.filter(({labs}) => lab === undefined || labs === undefined || labs.includes(lab));
+): readonly FlaggedSubject[] {
+  return flags.filter(({labs}) => lab === undefined || touchesLab(labs, lab));
 }
 
 /** The id is left out if the name shows it already. */

@@ -35,11 +35,11 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
   const concernsPage = ({labs}: {readonly labs?: ItemLabs}): boolean =>
     lab === undefined || labs === undefined || touchesLab(labs, lab);
   const flagged = view.entries.flatMap(entry => entry.flags.map(flag => ({...flag, entry})));
-  const flagsByKind = Map.groupBy(flagged.filter(concernsPage), ({kind}) => kind);
+  const flagsByKind = Map.groupBy(flagged.filter(concernsPage), ({flag}) => flag);
   const flagItems = Object.entries(PREDICATES).flatMap(([kind, [singular, plural]]) => {
     const flags = flagsByKind.get(kind as FlagKind) ?? [];
     const count = new Set(flags.map(({entry}) => entry)).size;
-    const lines = flags.map(({entry, place, text}) =>
+    const lines = flags.map(({entry, place, detail: text}) =>
       html`${linkTo(entry, {lab})}${place === undefined ? '' : `, ${place}`}: ${brief(text, 240)}`);
     const headline = `${countOf(count, 'submission')} ${count === 1 ? singular : plural}`;
     return count === 0 ? [] : [item(headline, namedLines(lines))];
@@ -49,7 +49,7 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
     .sort((a, b) => Number(isNote(a)) - Number(isNote(b)));
   const items = [
     ...flagItems,
-    ...view.common.map(({text}) => item('All submissions ran in a weak sandbox',
+    ...view.common.map(({detail: text}) => item('All submissions ran in a weak sandbox',
       html`<p>In each case ${text}. A hostile one could have meddled with its score.</p>`)),
     ...matters.map(matter => drawItem(matter, view, lab)),
   ];

@@ -21,7 +21,7 @@ import {nameForStaff, nameOf, shortLabName} from '../class-view';
 import type {Entry} from '../class-view';
 import type {SubmittedCode} from '../code/submitted-code';
 import {FLAG_WORDS} from '../flags';
-import type {Flag} from '../flags';
+import type {FlaggedSubject} from '../flags';
 import type {Content} from '../markup';
 import {NOTHING, brief, html, pointsText} from '../markup';
 import {page} from '../page';
@@ -161,7 +161,7 @@ function neighbourLink(entry: Entry | undefined, side: 'previous' | 'next'): Con
 }
 
 /** These concern the whole grade, so they are above every tab. */
-function listNotices(grade: Grade, flags: readonly Flag[]): readonly Content[] {
+function listNotices(grade: Grade, flags: readonly FlaggedSubject[]): readonly Content[] {
   const notices: Content[] =
     refusalSentences(grade).map(refusal => html`<li class="refused">⊘ ${brief(refusal, 600)}</li>`);
   notices.push(...awaitedTimeSentences(grade).map(sentence => html`<li>${sentence}</li>`));
@@ -170,9 +170,9 @@ function listNotices(grade: Grade, flags: readonly Flag[]): readonly Content[] {
 <span class="quiet">No gradebook has this grade, and its student has no page.</span></li>`);
   }
   // A refusal is above, and a file that does not compile has a card.
-  for (const {kind, text} of flags.filter(flag => !['refused', 'compile'].includes(flag.kind))) {
-    const {mark, word} = FLAG_WORDS[kind];
-    notices.push(html`<li><b>${mark} Needs a look, ${word}:</b> ${brief(text, 1000)}</li>`);
+  for (const {flag, detail} of flags.filter(own => !['refused', 'compile'].includes(own.flag))) {
+    const {mark, word} = FLAG_WORDS[flag];
+    notices.push(html`<li><b>${mark} Needs a look, ${word}:</b> ${brief(detail, 1000)}</li>`);
   }
   if (flags.length === 0 && grade.slips.some(waitsForSandbox)) {
     notices.push(html`<li>${NOT_GRADED_YET}</li>`);
