@@ -241,6 +241,7 @@ function addHistoryCommands(course: Command): void {
     require('./course-undo') as typeof import('./course-undo');
   addCourseCommand(course, 'status')
     .description('show what is released, due and graded, and what needs attention')
+    .argument('[item]', 'a kind or a code from that list, to see its names, cause and choices')
     .action(lazily(status, 'courseStatusCommand'));
   addCourseCommand(course, 'history')
     .description('list releases, gradings, merges, marks, and exceptions such as extensions')

@@ -2,37 +2,42 @@
  * `flotilla course status` and `course history`: how the course stands, and how it got there.
  *
  * Promises: neither writes to the results.
- * Read next: course-items.ts; act-words.ts.
+ * Read next: status-overview.ts; course-items.ts; act-words.ts.
  */
 import {leave, print} from '../../cli/leave';
+import {WrongUse} from '../../system/wrong-use';
+import {escapeControls} from '../../world/text-layout';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {describeTeamSizes} from '../course-folder/course-teams';
-import {listClassRows} from '../reports/anonymous-view';
-import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
-import type {ClassGrades} from '../points/class-grades';
-import {journalFile} from '../journal/journal';
-import {pointsByStudent} from '../points/point-changes';
-import {areReportsBehind} from '../reports/report-stamp';
 import {listReleases} from '../handout/releases';
-import {allLabs} from '../../scenario/labs';
-import {alignColumns, counted, escapeControls} from '../../world/text-layout';
-import {momentInWords} from '../model/lateness';
-import {worthOf} from '../model/policy';
-import {isNote} from '../reports/items/withholding';
-import {describeItem, NO_OBSTACLE} from '../reports/items/wording';
+import {journalFile} from '../journal/journal';
+import {oneLine} from '../model/plain-text';
+import type {ClassGrades} from '../points/class-grades';
+import {pointsByStudent} from '../points/point-changes';
+import {fitLines} from '../reports/items/fit-lines';
+import {explainItems} from '../reports/items/item-lines';
+import {ITEM_KINDS} from '../reports/items/kinds';
+import type {ItemKind} from '../reports/items/kinds';
+import {nameSubjects} from '../reports/items/subject-names';
+import {narrowToCode} from '../reports/items/wording';
+import {areReportsBehind} from '../reports/report-stamp';
 import {historyIn} from '../upkeep/undo';
 import {historyLines} from './act-words';
 import {findAllItems} from './course-reports';
 import {movesSince} from './moved-elsewhere';
+import {describeStatus} from './status-overview';
+import type {Status} from './status-overview';
 import {describeTeamEdit} from './team-items';
 
+const CODE = /^[0-9a-f]{6}$/;
 const REPORTS_BEHIND =
   'The reports may be older than the journal. Before you upload, run: course report';
 
-export async function courseStatusCommand(options: CourseOption): Promise<void> {
-  await printAndLeave(statusLines(openCourse(options)));
+export async function courseStatusCommand(
+  word: string | undefined, options: CourseOption,
+): Promise<void> {
+  await printAndLeave(statusLines(openCourse(options), word));
 }
 
 export async function courseHistoryCommand(options: CourseOption): Promise<void> {
@@ -52,60 +57,38 @@ export function courseHistory(course: CourseFolder): readonly string[] {
   ];
 }
 
-export function statusLines(course: CourseFolder): readonly string[] {
-  const journal = new CourseJournal(course, {acceptsNewOwners: true});
-  const grades = journal.currentGrades();
-  const recorded = journal.recordedGrades();
-  const items = findAllItems(course, grades);
-  const looks = [
-    ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
-    ...journal.notesOnForgotten(),
-    ...describeEdits(course, journal, grades),
-    ...items.filter(item => !isNote(item)).map(describeItem),
-    ...items.filter(isNote)
-      .map(item => `${describeItem(item)} [${NO_OBSTACLE}]`),
-  ];
-  const students = counted(listClassRows(grades).countClass(), 'student');
-  return [
-    `${course.name}: ${[students, ...describeTeamSizes(course)].join('; ')}`, '',
-    ...labTable(course, grades), '',
-    ...looks.length === 0 ? ['Nothing needs a look.']
-      : ['Needs a look:', ...looks.map(line => `  ${line}`)],
-  ];
+/** @param word is a kind or a code, which may still have its brackets. @throws WrongUse */
+export function statusLines(course: CourseFolder, word?: string): readonly string[] {
+  const status = readStatus(course);
+  return fitLines(word === undefined ? describeStatus(status) : explainWord(status, word));
 }
 
-function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] {
-  const {policy, studentKitFolder} = course;
-  const releases = listReleases(studentKitFolder);
-  const classRows = listClassRows(grades);
-  const countsByLab =
-    new Map(grades.labs.map(({lab}) => [lab, countLabStates(classRows.listRows([lab]), [lab])]));
-  const rareStates = LAB_STATES
-    .filter(state => state !== 'graded' && state !== 'handed in nothing')
-    .filter(state => [...countsByLab.values()].some(counts => counts.has(state)));
-  const ungradedStates = [...rareStates, 'handed in nothing'] as const;
-  const rows = allLabs().flatMap(lab => {
-    const {number} = lab;
-    const release = releases.find(({labs}) => labs.includes(number));
-    if (worthOf(policy, lab) === 0 && release === undefined) return [];
-    const due = policy.labs[number]?.due;
-    const byState = countsByLab.get(number);
-    const counts = [
-      byState?.get('graded'),
-      countStudents(classRows.listRows([number])
-        .filter(({late}) => late.some(one => one.lab === number))),
-      ...ungradedStates.map(state => byState?.get(state)),
-    ];
-    return [[
-      `${number} ${lab.name}`, String(worthOf(policy, lab)),
-      release === undefined ? '-' : `release ${release.number}`,
-      due === undefined ? '-' : momentInWords(due),
-      ...counts.map((count = 0) => (byState === undefined ? '-' : String(count))),
-    ]];
-  });
-  const countTitles = ['graded', 'of them late', ...ungradedStates];
-  return alignColumns([['lab', 'points', 'released', 'due', ...countTitles], ...rows],
-    ['left', 'right', 'left', 'left', ...countTitles.map(() => 'right' as const)]);
+/** @internal */
+export function readStatus(course: CourseFolder): Status {
+  const journal = new CourseJournal(course, {acceptsNewOwners: true});
+  const grades = journal.currentGrades();
+  const isBehind = areReportsBehind(course.resultsFolder, journal.recordedGrades());
+  return {
+    course, grades, items: findAllItems(course, grades), notes: journal.notesOnForgotten(),
+    pending: [...isBehind ? [REPORTS_BEHIND] : [], ...describeEdits(course, journal, grades)],
+  };
+}
+
+function explainWord({grades, items}: Status, typed: string): readonly string[] {
+  const word = typed.toLowerCase().replace(/^\[|\]?,?$/g, '');
+  const name = nameSubjects(grades);
+  if (Object.hasOwn(ITEM_KINDS, word)) {
+    return explainItems(word as ItemKind, items.filter(({kind}) => kind === word), name);
+  }
+  const own = items.flatMap(item => narrowToCode(item, word));
+  if (own.length > 0) return explainItems(own[0]!.kind, own, name);
+  if (CODE.test(word)) {
+    throw new WrongUse(`no open item has the code "${word}". It is settled, or its facts have ` +
+      'changed. Run: course status');
+  }
+  const kinds = [...new Set(items.map(({kind}) => kind))];
+  throw new WrongUse(`"${oneLine(typed)}" is neither a kind of item nor a code. ` +
+    (kinds.length === 0 ? 'No item is open' : `The open kinds are: ${kinds.join(', ')}`));
 }
 
 function describeEdits(

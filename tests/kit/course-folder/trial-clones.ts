@@ -13,6 +13,7 @@ import {git} from './course-clones';
 import type {KitProcess} from './kit-process';
 import {CANVAS_TITLES, Platform} from './platform-models';
 import type {Column} from './platform-models';
+import {askForCodes} from './status-codes';
 import {dueOn, emailOf, idOf, NAMES} from './trial-course';
 
 export const GRADEBOOK_BY_ROUTE = {
@@ -40,7 +41,6 @@ export interface Clone {
   readonly folder: string;
 }
 
-const CODES = /(?<=\[)[0-9a-f]{6}(?=\])|(?<=course confirm(?: [0-9a-f]{6})* )[0-9a-f]{6}\b/g;
 const LABS = [1, 2];
 /** A confirmation may bring up another item. */
 const CONFIRMATIONS_MAX = 3;
@@ -206,8 +206,8 @@ export class CloneStaff {
     removeFolder(this.root);
   }
 
-  private async readCodes(clone: Clone): Promise<readonly string[]> {
-    return [...new Set((await this.readStatus(clone)).match(CODES))];
+  private readCodes(clone: Clone): Promise<readonly string[]> {
+    return askForCodes(words => this.type(clone, ['status', ...words]));
   }
 
   private advanceClock(): void {

@@ -13,11 +13,10 @@ import {dateOn, EventFiles, idOf} from './event-files';
 import type {Work} from './event-files';
 import {readReport} from './kit-process';
 import type {KitProcess} from './kit-process';
+import {askForCodes} from './status-codes';
 import type {Fact} from './witness-model';
 
 export class RefusedCommand extends Error {}
-
-const CODES = /(?<=\[)[0-9a-f]{6}(?=\])|(?<=course confirm(?: [0-9a-f]{6})* )[0-9a-f]{6}\b/g;
 
 export class EventStaff {
   /** A failure shows this account of the term. */
@@ -112,13 +111,13 @@ export class EventStaff {
 
   /** Returns the codes that `course status` had. Without any, no command runs. */
   async confirmAll(): Promise<readonly string[]> {
-    const codes = [...new Set((await this.read('status')).match(CODES))];
+    const codes = await askForCodes(words => this.read('status', ...words));
     if (codes.length > 0) await this.run('confirm', ...codes);
     return codes;
   }
 
-  read(command: 'status' | 'history'): Promise<string> {
-    return this.type([command, '--course', this.files.course]);
+  read(command: 'status' | 'history', ...words: readonly string[]): Promise<string> {
+    return this.type([command, ...words, '--course', this.files.course]);
   }
 
   /** Runs a command that writes. */

@@ -8,7 +8,7 @@
 import {listSubmissions, namedLabs, touchesLab} from '../../items/item';
 import type {Item, ItemLabs} from '../../items/item';
 import {isNote} from '../../items/withholding';
-import {findConfirmCommand, headlineOf, NO_OBSTACLE} from '../../items/wording';
+import {headlineOf, listOffers, writeConfirmCommand} from '../../items/wording';
 import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import type {FlagKind} from '../flags';
@@ -81,12 +81,12 @@ function drawItem(matter: Item, {entries}: ClassView, lab: number | undefined): 
     return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? namedLabs(matter.labs)[0]});
   };
   const lines = submissions.map(names => joined(names.map(link), ' and '));
-  const command = findConfirmCommand(matter);
+  const command = listOffers(matter).map(writeConfirmCommand).at(-1);
   return item(brief(headlineOf(matter), HEADLINE_LENGTH_MAX), [
     html`<p>${brief(text, 1000)}</p>`,
     remedy === undefined ? NOTHING : html`<p>${remedy}.</p>`,
     command === undefined ? NOTHING : html`<p>To accept that, run: ${command}</p>`,
-    isNote(matter) ? html`<p>This ${NO_OBSTACLE}.</p>` : NOTHING,
+    isNote(matter) ? html`<p>This withholds nothing.</p>` : NOTHING,
     page === undefined ? NOTHING : html`<p><a href="${page}">See them side by side</a></p>`,
     namedLines(lines),
   ]);
