@@ -14,6 +14,7 @@ import {momentInWords} from '../model/lateness';
 import {worthOf} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {listClassRows} from '../reports/anonymous-view';
+import {findWithheld} from '../reports/items/changed-students';
 import {countColumns, STATUS_COLUMNS} from '../reports/items/fit-lines';
 import {ALL_LABS, joinLabs, namedLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
@@ -22,7 +23,7 @@ import {nameSubjects} from '../reports/items/subject-names';
 import {isNote, listDoubts} from '../reports/items/withholding';
 import {describeLabs, narrowToLab} from '../reports/items/wording';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
-import {listDecidingLabs} from './upload-files';
+import {findUploadFiles} from './upload-files';
 
 export interface Status {
   readonly course: CourseFolder;
@@ -34,6 +35,7 @@ export interface Status {
   readonly notes: readonly string[];
 }
 
+const PLAN_ALIGNS: readonly Align[] = ['left', 'right', 'left', 'left'];
 const READ_MORE = 'For all names, the cause and your choices, run: course status KIND';
 
 export function describeStatus(status: Status): readonly string[] {
@@ -57,8 +59,8 @@ function describeItems(status: Status): readonly string[] {
     [grades.labs.map(({lab}) => lab), ...doubts.map(item => namedLabs(item.labs))]));
   const ofLabs = labs.flatMap(lab => {
     const own = doubts.filter(item => namedLabs(item.labs).includes(lab));
-    const state = own.length > 0 ? 'not ready to upload' : describeWait(lab, status);
-    return [`Lab ${lab}: ${state}`, ...list(own.map(item => narrowToLab(item, lab)))];
+    const title = `Lab ${lab}: ${describeReadiness(lab, status)}`;
+    return [title, ...list(own.map(item => narrowToLab(item, lab)))];
   });
   const isCalm = items.length + pending.length + notes.length === 0;
   return [
@@ -72,13 +74,25 @@ function describeItems(status: Status): readonly string[] {
   ];
 }
 
-/** The lab has no item of its own. But free late days let another lab change its points. */
-function describeWait(lab: number, {grades, items, pending}: Status): string {
-  const doubts = listDoubts(items, listDecidingLabs(grades, lab));
-  if (doubts.length + pending.length === 0) return 'ready to upload';
-  const labs = pending.length > 0 ? ALL_LABS : joinLabs(doubts.map(item => item.labs));
-  const cause = labs === ALL_LABS ? 'the whole course' : describeLabs(labs);
-  return `not ready to upload, because of what is listed for ${cause}`;
+function describeReadiness(lab: number, {course, grades, items, pending}: Status): string {
+  const withheld = course.settings.moodle && findWithheld(items, grades, lab);
+  const doubts = withheld?.ofLab ?? listDoubts(items, {labs: [lab]});
+  if (doubts.some(({labs}) => namedLabs(labs).includes(lab))) return 'not ready to upload';
+  if (doubts.length + pending.length > 0) {
+    // Free late days let an item of another lab change this one.
+    const labs = pending.length > 0 ? ALL_LABS : joinLabs(doubts.map(item => item.labs));
+    const cause = labs === ALL_LABS ? 'the whole course' : describeLabs(labs);
+    return `not ready to upload (see ${cause})`;
+  }
+  if (withheld !== undefined) {
+    const {size} = withheld.itemsByGrade;
+    return `ready to upload${size === 0 ? '' : `, except for ${counted(size, 'student')}`}`;
+  }
+  const upload = findUploadFiles(course.resultsFolder, 'results', grades);
+  const isInFile = upload !== undefined && upload.instead === undefined &&
+    (upload.labs?.includes(lab) ?? true);
+  return isInFile && listDoubts(items, upload).length > 0
+    ? 'ready, but the file for upload also has points that are not' : 'ready to upload';
 }
 
 function underTitle(title: string, lines: readonly string[]): readonly string[] {
@@ -114,24 +128,27 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     return [[
       `${number} ${lab.name}`, String(worthOf(policy, lab)),
       release === undefined ? '-' : `release ${release.number}`,
-      due === undefined ? '-' : momentInWords(due),
+      due === undefined ? '-' : describeDueDate(due),
       ...counts.map((count = 0) => (byState === undefined ? '-' : String(count))),
     ]];
   });
   const countTitles = ['graded', 'of them late', ...ungradedStates];
-  return fitTable([['lab', 'points', 'released', 'due', ...countTitles], ...rows],
-    ['left', 'right', 'left', 'left', ...countTitles.map(() => 'right' as const)]);
+  const table = [['lab', 'points', 'released', 'due', ...countTitles], ...rows];
+  const aligns = [...PLAN_ALIGNS, ...countTitles.map(() => 'right' as const)];
+  const lines = alignColumns(table, aligns);
+  if (lines.every(line => countColumns(line) <= STATUS_COLUMNS)) return lines;
+  // The counts move into a table of their own, which has only the graded labs.
+  const plan = table.map(row => row.slice(0, PLAN_ALIGNS.length));
+  const withoutPlan = <Cell>(row: readonly Cell[]): readonly Cell[] =>
+    row.toSpliced(1, PLAN_ALIGNS.length - 1);
+  const counts = table.filter(row => row.at(-1) !== '-').map(withoutPlan);
+  return [
+    ...alignColumns(plan, PLAN_ALIGNS),
+    ...counts.length === 1 ? [] : ['', ...alignColumns(counts, withoutPlan(aligns))],
+  ];
 }
 
-/** The columns that do not fit go into a further table, which repeats the first column. */
-function fitTable(
-  rows: readonly (readonly string[])[], aligns: readonly Align[],
-): readonly string[] {
-  const draw = (count: number): readonly string[] =>
-    alignColumns(rows.map(row => row.slice(0, count)), aligns);
-  let count = aligns.length;
-  while (count > 2 && draw(count).some(line => countColumns(line) > STATUS_COLUMNS)) count--;
-  if (count === aligns.length) return draw(count);
-  const rest = rows.map(row => row.toSpliced(1, count - 1));
-  return [...draw(count), '', ...fitTable(rest, aligns.toSpliced(1, count - 1))];
+/** Returns a text such as '10 Nov 2026, 12:00 +01:00', which leaves room for the counts. */
+function describeDueDate(due: string): string {
+  return momentInWords(due).replace(/(?<=^\d+ [A-Z][a-z]{2})[a-z]+/, '').replace(/UTC(?=[+-])/, '');
 }

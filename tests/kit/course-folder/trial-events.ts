@@ -133,7 +133,8 @@ export class EventStaff {
   }
 
   private async type(words: readonly string[]): Promise<string> {
-    this.commandCount++;
+    // The count decides the points of later work, and an earlier release has no `status KIND`.
+    if (words[0] !== 'status' || words[1] === '--course') this.commandCount++;
     const {now, edition, answer} = this;
     const {code, out, err} = await this.kit.flotilla(['course', ...words], {now, edition, answer});
     if (code === 2) throw new RefusedCommand(err);
