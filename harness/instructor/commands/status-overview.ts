@@ -23,6 +23,8 @@ import {nameSubjects} from '../reports/items/subject-names';
 import {isNote, listDoubts} from '../reports/items/withholding';
 import {describeLabs, narrowToLab} from '../reports/items/wording';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
+import {reportingOptionsFor} from './course-reports';
+import {setUpReporting} from './grade-reporting';
 import {findUploadFiles} from './upload-files';
 
 export interface Status {
@@ -88,7 +90,9 @@ function describeReadiness(lab: number, {course, grades, items, pending}: Status
     const {size} = withheld.itemsByGrade;
     return `ready to upload${size === 0 ? '' : `, except for ${counted(size, 'student')}`}`;
   }
-  const upload = findUploadFiles(course.resultsFolder, 'results', grades);
+  if (items.every(isNote)) return 'ready to upload';
+  const reporting = setUpReporting({...reportingOptionsFor(course), dryRun: true});
+  const upload = findUploadFiles(reporting, grades);
   const isInFile = upload !== undefined && upload.instead === undefined &&
     (upload.labs?.includes(lab) ?? true);
   return isInFile && listDoubts(items, upload).length > 0
