@@ -15,26 +15,25 @@ import type {Grade} from '../model/grade';
 import {lateRuleInWords} from '../model/late-rule';
 import {momentInWords} from '../model/lateness';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
 import type {Item} from '../reports/items/item';
 import {listingItem, unlessConfirmed} from '../reports/items/make';
 
 export function findCanvasExtensions(classGrades: ClassGrades): readonly Item[] {
   if (lateRuleInWords(classGrades.run.policy.late).length === 0) return [];
-  const items = classGrades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
+  const subjects = classGrades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
     const submittedAt = findUnmarkedLateTime(grade, lab, classGrades);
     if (submittedAt === undefined) return [];
     const {submission} = grade;
-    const shown = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
+    const detail = `lab ${lab}, ${momentInWords(submittedAt)}`;
     const doubt = {kind: 'late without LATE', facts: [submittedAt]};
-    return unlessConfirmed({shown, submission, labs: [lab]}, doubt, classGrades);
+    return unlessConfirmed({submission, detail, labs: [lab]}, doubt, classGrades);
   }));
-  const remedy = canConfirm(classGrades)
-    ? `Repeat each extension with course extend. If the work was late, run: ${HOW_TO_CONFIRM}`
-    : 'Repeat each extension in the policy\'s students. A course has course extend for that';
-  return listingItem('These count as late, but Canvas does not mark their files LATE, so they ' +
-    'may have an extension there', items,
-  'lateness-differs', remedy);
+  const what = 'These count as late, but Canvas does not mark their files LATE, so they may have ' +
+    'an extension there';
+  const remedy =
+    canConfirm(classGrades) ? undefined : 'Repeat each extension in the policy\'s students';
+  return listingItem(what, subjects, 'lateness-differs', remedy);
 }
 
 /** Only the version that counts and the newest one can still move the points. */

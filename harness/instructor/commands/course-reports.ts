@@ -5,9 +5,6 @@
  * Read next: grade-reporting.ts; moved-elsewhere.ts.
  */
 import path from 'node:path';
-import {chooseColumn, chooseOwnColumn} from '../course-folder/canvas-columns';
-import type {LabColumn} from '../course-folder/canvas-columns';
-import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {findMarkingItems} from '../marking/marking-items';
@@ -23,19 +20,15 @@ import {findGradebook, writeReports} from '../reports/reports';
 import {retryWhileInUse} from '../reports/reports-lock';
 import {FEEDBACK_FILE, readUploadNote} from '../reports/upload-note';
 import {tidy} from '../../report/look';
-import {allLabs} from '../../scenario/labs';
-import type {Lab} from '../../scenario/labs';
 import {removeNow} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
-import {columnsOfClass} from '../model/extras';
-import {gradebookPoints} from '../model/grade';
-import {worthOf} from '../model/policy';
 import {naming} from '../people/name-list';
 import {ALL_LABS} from '../reports/items/item';
 import {withJoinedLabs} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
-import {asHarmless, asRepeated, joinedItem} from '../reports/items/make';
+import {joinedItem} from '../reports/items/make';
 import {describeItem} from '../reports/items/wording';
+import {canvasGradebook, chooseColumns, findColumnItems} from './course-columns';
 import {courseItems} from './course-items';
 import {findUploadItems} from './gradebook-items';
 import {findFlagItems} from './flag-items';
@@ -72,8 +65,7 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
     findItems: (grades, writing) => [
-      ...courseItems(course, grades),
-      ...asRepeated(asHarmless(findColumnItems(course, grades))),
+      ...courseItems(course, grades), ...findColumnItems(course, grades),
       ...findGradebookItems(course, grades, writing), ...findMarkingItems(grades),
     ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
@@ -106,67 +98,6 @@ function findGradebookItems(
     const remedy = 'Correct that, and run: course report';
     return joinedItem([text], {kind: 'settings', labs: ALL_LABS}, remedy);
   }
-}
-
-export function canvasGradebook(course: CourseFolder): string | undefined {
-  const {folder, settings, studentsFile} = course;
-  const {isFromCanvas} = course.classList();
-  const file = settings.gradebook?.file;
-  if (file !== undefined) return path.resolve(folder, file);
-  return isFromCanvas ? studentsFile : undefined;
-}
-
-/** Covers the labs and the course's own columns for which course.json names no column. */
-function chooseColumns(course: CourseFolder): ReadonlyMap<number | string, LabColumn> {
-  const file = canvasGradebook(course);
-  if (file === undefined) return new Map();
-  const named = course.settings.gradebook?.columns ?? {};
-  const table = file === course.studentsFile ? course.classList().table : readStudentTable(file);
-  const isNamed = ({number, name}: Lab): boolean => number in named || name in named;
-  const taken = Object.values(named);
-  const chosen = new Map<number | string, LabColumn>();
-  for (const [name, {title = name}] of Object.entries(course.policy.columns ?? {})) {
-    if (name in named) continue;
-    const column = chooseOwnColumn(table, title, taken);
-    chosen.set(name, column);
-    if (column.title !== undefined) taken.push(column.title);
-  }
-  for (const lab of allLabs().filter(candidate => !isNamed(candidate))) {
-    const points = worthOf(course.policy, lab);
-    chosen.set(lab.number, chooseColumn(table, {...lab, points}, taken));
-  }
-  return chosen;
-}
-
-function findColumnItems(course: CourseFolder, {grades}: ClassGrades): readonly Item[] {
-  const labs = allLabs()
-    .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
-  const ownColumns = columnsOfClass(grades);
-  const hasPoints = labs.length + ownColumns.length > 0;
-  if (hasPoints && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
-    const text = 'To get canvas.csv, export the gradebook from Canvas and save it as students.csv';
-    return [{kind: 'no-column', labs: ALL_LABS, about: [], file: 'canvas.csv', text}];
-  }
-  const columns = chooseColumns(course);
-  const ofOwnColumns = ownColumns.flatMap(({name, title: ownTitle}) => {
-    const {title, candidates} = columns.get(name) ?? {};
-    if (candidates === undefined || title !== undefined) return [];
-    const why = candidates.length === 0 ? 'no free column of the Canvas gradebook has that title'
-      : `its column may be "${candidates.join('" or "')}"`;
-    const text = `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name ` +
-      `it in course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
-    return {kind: 'no-column', labs: [], about: [], file: 'canvas.csv', text} as const;
-  });
-  const ofLabs = labs.flatMap(({number: lab}) => {
-    const {title, candidates} = columns.get(lab) ?? {};
-    if (candidates === undefined || title !== undefined) return [];
-    const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`
-      : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
-    const text = `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
-      '"Its title (901)"}}';
-    return {kind: 'no-column', labs: [lab], about: [], file: 'canvas.csv', text} as const;
-  });
-  return [...ofLabs, ...ofOwnColumns];
 }
 
 function listMovedLabs(pairs: readonly StudentPair[], grades: ClassGrades): readonly number[] {

@@ -7,13 +7,12 @@
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
-import {countOf} from '../../report/markup';
 import {checksumOf} from '../../submission/checksum';
 import {kitDigest, withLabDigests} from '../grader/kit-digest';
 import {digestsIn, hasSameTests} from '../journal/same-tests';
 import {labsWorthPoints} from '../grader/run-line';
 import type {ActLine} from '../journal/acts';
-import {NOT_IN_ROSTER} from '../journal/doubts';
+import {findRosterWarning} from '../journal/doubts';
 import type {DoubtLine, DownloadFinding} from '../journal/doubts';
 import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
@@ -21,16 +20,18 @@ import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {inTime} from '../journal/telling-runs';
 import {
-  listWorksheetActs, listWorksheets, REPLACED_WORKSHEET, worksheetIn,
+  FETCHED_SOURCE, listWorksheetActs, listWorksheets, REPLACED_WORKSHEET, worksheetIn,
 } from '../journal/worksheets';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {hasMoodleName} from '../people/moodle-download';
 import type {Person} from '../people/register';
 import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
+import {findMoodleEntries} from '../points/moodle-dates';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
+import {makeWorksheetAct} from '../reports/formats/moodle-record';
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import type {Item} from '../reports/items/item';
 import {joinedItem, listingItem, offerConfirmation, unlessConfirmed} from '../reports/items/make';
@@ -69,7 +70,7 @@ export function keepDownloadFindings<Grades extends ClassGrades>(
 
 /** A repeated grading may record no act. It then speaks for the one that it repeats. */
 function keepNotes<Grades extends ClassGrades>(
-  {run, submissions, outFolder}: Setup, grades: Grades, notes: DownloadNotes,
+  {run, submissions, outFolder, notInRoster}: Setup, grades: Grades, notes: DownloadNotes,
 ): Grades {
   const gradings = listGradings(grades)
     .filter(({labs}) => String(labs) === String(labsWorthPoints(run)));
@@ -78,7 +79,7 @@ function keepNotes<Grades extends ClassGrades>(
   if (act === undefined) return grades;
   const finding: DownloadFinding = {
     kind: 'download', act: act.id, submissionCount: submissions.length, ...notes,
-    ...definedFields({shard: run.shard}),
+    ...definedFields({shard: run.shard, notInRoster}),
   };
   const hasNotes = Object.values(notes).some(list => list.length > 0);
   const earlier = listDownloads(new Findings(outFolder), grades);
@@ -108,9 +109,10 @@ export function keepWorksheetFinding<Grades extends ClassGrades>(
   place: ResultsPlace, grades: Grades,
   {labs, ignored}: {labs: readonly number[]; ignored: MoodleWorksheet | undefined},
 ): Grades {
-  const hash = ignored && crypto.hash('sha256', ignored.text).slice(0, 12);
   // A shard's journal lacks the earlier worksheets.
   const known = place.shard === undefined ? grades : classGradesInFolder(place.outFolder) ?? grades;
+  const hash = ignored !== undefined && hasOtherDates(ignored, labs, known)
+    ? crypto.hash('sha256', ignored.text).slice(0, 12) : undefined;
   // The worksheet of labs 1 and 2 says nothing about lab 1 if that has its own.
   const dated = labs.filter(lab =>
     listWorksheets(known.acts, lab).some(record => isDeepStrictEqual(record.labs, labs)));
@@ -129,6 +131,19 @@ export function keepWorksheetFinding<Grades extends ClassGrades>(
   return latest;
 }
 
+/** An ignored worksheet may differ from the one that counts only in its times or states. */
+function hasOtherDates(
+  ignored: MoodleWorksheet, labs: readonly number[], grades: ClassGrades,
+): boolean {
+  const act = makeWorksheetAct(ignored, labs, grades, grades.run.policy);
+  const toMinute = (date = ''): number => Math.floor(Date.parse(date) / 60_000);
+  const listDates = (acts: readonly ActLine[]): unknown => labs.map(lab => [
+    listWorksheets(acts, lab).at(-1)?.commonestDates.map(toMinute),
+    [...findMoodleEntries(acts, grades.people, lab).values()].map(({dueAt}) => toMinute(dueAt)),
+  ]);
+  return !isDeepStrictEqual(listDates(grades.acts), listDates([...grades.acts, act]));
+}
+
 function listCountingWorksheets({acts}: ClassGrades, labs: readonly number[]): readonly ActLine[] {
   return [...new Set(labs.flatMap(lab => listWorksheetActs(acts, lab).at(-1) ?? []))];
 }
@@ -138,13 +153,13 @@ function findIgnoredWorksheets(grades: ClassGrades): readonly Item[] {
     const {warnings = [], ignoredWorksheet = []} = findFinding(grades, act) ?? {};
     if (!warnings.includes(REPLACED_WORKSHEET)) return [];
     const {labs} = worksheetIn(act)!;
-    const matter: Item = {
+    const item: Item = {
       text: `A worksheet for ${nameLabs(labs)} repeats an earlier one. ${REPLACED_WORKSHEET}`,
       remedy: 'If the later one is right, give that again',
-      kind: 'download', labs, about: [],
+      kind: 'download', labs, about: [{name: 'the worksheet', labs}],
     };
     const facts = [act.id, ignoredWorksheet].flat();
-    return offerConfirmation(matter, {kind: 'ignored worksheet', lab: labs[0], facts}, grades);
+    return offerConfirmation(item, {kind: 'ignored worksheet', lab: labs[0], facts}, grades);
   });
 }
 
@@ -195,31 +210,27 @@ function listNewest(
 }
 
 export function findDownloadItems(findings: Findings, grades: ClassGrades): readonly Item[] {
-  const ofDownloads = listStanding(findings, grades).flatMap(({act, finding}) => {
-    const {doubts, warnings} = finding;
-    const {labs, source} = act;
-    const download = `the download of ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
-    const overruled: readonly Item[] = doubts.length === 0 ? [] : [{
-      text: `${source} was graded with --anyway (if that was right, grade it once more; ` +
-        `otherwise see: course undo): ${doubts.join(' ')}`,
-      kind: 'download', labs, about: [],
-    }];
-    const names = findRun(act, grades)?.members.map(({name}) => name) ?? [];
-    const lists =
-      hasMoodleName(names) ? ', its worksheet (--moodle) or its roster,' : ' or its roster';
-    const warned = joinedItem(warnings, {kind: 'download', labs},
-      `Correct the download${lists} and grade it again, or grade a newer download`)
-      .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
-    const ofLabs = (matter: Item): Item => ({...matter, labs});
-    const offer = (matters: readonly Item[], kind: string, notes: readonly string[]) =>
-      matters.map(ofLabs).flatMap(matter => offerConfirmation(matter,
-        {kind, lab: labs[0], facts: notes.map(note => locateNote(note, act, grades))}, grades));
-    return [
-      ...offer(overruled, 'anyway', doubts), ...offer(warned, 'download', warnings),
-      ...findLeftBehind(act, finding, grades).map(ofLabs),
-    ];
-  });
+  const ofDownloads = listStanding(findings, grades).flatMap(download =>
+    [...findWarnings(download, grades), ...findLeftBehind(download, grades)]);
   return [...ofDownloads, ...findIgnoredWorksheets(grades)];
+}
+
+function findWarnings({act, finding: {warnings}}: Download, grades: ClassGrades): readonly Item[] {
+  const {labs, source} = act;
+  const facts = warnings.map(note => locateNote(note, act, grades));
+  return joinedItem(warnings, {kind: 'download', labs}, adviseOnWarnings(act, grades))
+    .map(item => ({...item, text: `In ${source}: ${item.text}`, about: [{name: source, labs}]}))
+    .flatMap(item => offerConfirmation(item, {kind: 'download', lab: labs[0], facts}, grades));
+}
+
+function adviseOnWarnings(act: GradingAct, grades: ClassGrades): string | undefined {
+  if (act.source === FETCHED_SOURCE) {
+    return `Once that is corrected in Moodle, run: course grade ${act.labs.join()}`;
+  }
+  const isOfMoodle = hasMoodleName(findRun(act, grades)?.members.map(({name}) => name) ?? []);
+  if (!isOfMoodle && canConfirm(grades)) return undefined;
+  const lists = isOfMoodle ? ', its worksheet (--moodle) or its roster,' : ' or its roster';
+  return `Correct the download${lists} and grade it again, or grade a newer download`;
 }
 
 /** A note has only words, so its first place in the journal stands for it in a confirmation. */
@@ -241,33 +252,35 @@ function listStanding(findings: Findings, grades: ClassGrades): readonly Downloa
   const standing = downloads.filter((download, position) =>
     !downloads.slice(position + 1).some(later => replaces(later, download, grades)));
   const byDownload = Map.groupBy(standing, ({act}) => `${act.labs.join()} ${act.source}`);
-  return [...byDownload.values()].map(joinShards).map(({act, finding}) => {
-    const warnings = finding.warnings
-      .filter(warning => warning !== REPLACED_WORKSHEET && !isEndedByRoster(warning, act, grades));
-    return {act, finding: {...finding, warnings}};
-  });
+  return [...byDownload.values()]
+    .map(shards => joinShards(shards.map(shard => withoutEnded(shard, grades))));
 }
 
-function isEndedByRoster(warning: string, act: GradingAct, grades: ClassGrades): boolean {
-  const [what, shown = ''] = warning.split(': ');
-  if (what !== NOT_IN_ROSTER) return false;
+/** An ignored worksheet has an item of its own. */
+function withoutEnded({act, finding}: Download, grades: ClassGrades): Download {
+  const {warning, names} = findRosterWarning(finding) ?? {};
+  const ended = [REPLACED_WORKSHEET, names && areInLaterRoster(names, act, grades) && warning];
+  const warnings = finding.warnings.filter(text => !ended.includes(text));
+  return {act, finding: {...finding, warnings}};
+}
+
+function areInLaterRoster(names: readonly string[], act: GradingAct, grades: ClassGrades): boolean {
   const corrections = grades.journal?.lists
     .filter(({isCorrection, at = ''}) => isCorrection && at > act.at);
   const corrected = new Set(corrections?.flatMap(({members}) => members)
     .filter(({labs = act.labs}) => labs.some(lab => act.labs.includes(lab)))
     .map(({name}) => name));
-  if (shown.split(', ').every(name => corrected.has(name))) return true;
-  // A long warning does not show all its names.
+  if (names.every(name => corrected.has(name))) return true;
+  // An older kit did not store all the names.
   const run = findRun(act, grades);
   if (run === undefined) return false;
   return run.members.every(member => member.handedInNothing ?? corrected.has(member.name));
 }
 
 function joinShards(shards: readonly Download[]): Download {
-  const join = (notes: 'doubts' | 'warnings'): readonly string[] =>
-    [...new Set(shards.flatMap(shard => shard.finding[notes]))];
+  const warnings = [...new Set(shards.flatMap(({finding}) => finding.warnings))];
   const {act, finding} = shards[0]!;
-  return {act, finding: {...finding, doubts: join('doubts'), warnings: join('warnings')}};
+  return {act, finding: {...finding, warnings}};
 }
 
 export function listGiven(
@@ -300,25 +313,22 @@ function listLackingInShards({listedAt}: DownloadFinding, grades: ClassGrades): 
   return run.labs.flatMap(lab => listLacking(grades, {submissions, listedAt}, lab));
 }
 
-function findLeftBehind(
-  act: GradingAct, finding: DownloadFinding, grades: ClassGrades,
-): readonly Item[] {
+function findLeftBehind({act, finding}: Download, grades: ClassGrades): readonly Item[] {
   const checksums = [...finding.leftBehind, ...listLackingInShards(finding, grades)];
   if (checksums.length === 0) return [];
   // A classmate may have handed in the same files.
   const present = new Set(listPresent(findRun(act, grades), grades));
   const absent = grades.grades
     .filter(grade => !grades.peopleOf(grade).some(person => present.has(person)));
-  const items = absent.flatMap(({submission, labs}) => [...new Set(checksums)].flatMap(checksum => {
-    const left = labs.find(own => own.checksum === checksum && act.labs.includes(own.lab));
-    const doubt = {kind: 'left behind', facts: [checksum]};
-    return left === undefined ? [] : unlessConfirmed({submission, labs: [left.lab]}, doubt, grades);
-  }));
-  return listingItem(
-    `Not in ${act.source}, but an earlier submission still counts (course withdraw takes it ` +
-      `out; if it should count, run ${HOW_TO_CONFIRM})`,
-    items,
-    'left-behind');
+  const subjects = absent.flatMap(({submission, labs}) =>
+    [...new Set(checksums)].flatMap(checksum => {
+      const left = labs.filter(own => own.checksum === checksum && act.labs.includes(own.lab));
+      if (left.length === 0) return [];
+      const doubt = {kind: 'left behind', facts: [checksum]};
+      return unlessConfirmed({submission, labs: left.map(({lab}) => lab)}, doubt, grades);
+    }));
+  const what = `Not in ${act.source}, but an earlier submission still counts`;
+  return listingItem(what, subjects, 'left-behind');
 }
 
 /** The doubts hold for as long as their labs' tests and the kit are the same. */
@@ -333,7 +343,7 @@ export function findTestItems(findings: Findings, grades: ClassGrades): readonly
   return [...new Map(standing.map(finding => [finding.doubts.join(), finding])).values()]
     .map(({labs, doubts}) => ({
       text: `${doubts.join(' ')} Correct the test, and run: course regrade`,
-      kind: 'own-test', labs, about: [],
+      kind: 'own-test', labs, about: [], details: doubts,
     }));
 }
 

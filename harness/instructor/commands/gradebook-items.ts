@@ -67,8 +67,8 @@ function withoutConfirmed(items: readonly Item[], grades: ClassGrades): readonly
 /** Moodle's worksheet belongs to one assignment, so it has no place for a second column. */
 export function findWorksheetGaps({grades}: ClassGrades): readonly Item[] {
   const what = `${WORKSHEET_FILE} has no column for these marks, so import them from moodle.csv`;
-  return listingItem(what, columnsOfClass(grades).map(({title}) => ({shown: `"${title}"`, labs: []})),
-    'no-column')
+  const columns = columnsOfClass(grades).map(({title}) => ({name: `"${title}"`, labs: []}));
+  return listingItem(what, columns, 'no-column')
     .map(item => ({...item, file: WORKSHEET_FILE, isHarmless: true, isRepeated: true}));
 }
 

@@ -6,7 +6,7 @@
  * Read next: points/moodle-dates.ts; reports/formats/moodle-record.ts.
  */
 import {checksumOf} from '../../submission/checksum';
-import {listWorksheets} from '../journal/worksheets';
+import {isFetched, listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry, WorksheetRecord} from '../journal/worksheets';
 import {lastMomentMs} from '../model/due-day';
 import type {Grade, OwnDueDate} from '../model/grade';
@@ -14,7 +14,7 @@ import {lateRuleInWords} from '../model/late-rule';
 import {momentInWords} from '../model/lateness';
 import {dueDatesIn} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
 import {findMoodleEntries} from '../points/moodle-dates';
 import {UNNUMBERED} from '../reports/formats/feedback-zip';
@@ -32,9 +32,14 @@ interface Listing {
   readonly confirmsAs: string;
   readonly what: string;
   readonly kind: ItemKind;
-  readonly remedy: string;
+  readonly remedy: string | undefined;
   readonly rows: readonly GradedRow[];
+  /** Only these rows are listed. The others still belong to what a confirmation stores. */
+  isListed?(row: GradedRow): boolean;
+  describe?(row: GradedRow): string | undefined;
 }
+
+const MINUTE_MS = 60_000;
 
 export function findMoodleItems(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
@@ -77,9 +82,9 @@ class WorksheetCheck {
     if (commonestDates.length < 2) return [];
     const dates = commonestDates.map(date => momentInWords(date));
     return this.confirmable({
-      text: `In Moodle's worksheet for lab ${this.lab}, several due dates are equally common, so ` +
-        `none of them counts as an extension: ${dates.join('; ')}`,
-      remedy: `If a student has one of them as an extension, ${this.howToExtend()}`,
+      text: `For lab ${this.lab} in Moodle, several due dates are equally common, so none of them ` +
+        `counts as an extension: ${dates.join('; ')}`,
+      remedy: this.unlessInCourse('If one of them is an extension, give it in the policy'),
       kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['tie', commonestDates]});
   }
@@ -90,9 +95,9 @@ class WorksheetCheck {
     const own = dueDatesIn(this.grades.run.policy, this.lab);
     if (own.length === 0 || own.some(date => isSameMinute(date, commonest))) return [];
     return this.confirmable({
-      text: `In Moodle's worksheet, lab ${this.lab} is due ${momentInWords(commonest)} for most ` +
-        `students, but the course's date counts: ${momentInWords(own[0]!)}`,
-      remedy: 'Correct the date that is wrong, or the time zone in your Moodle profile',
+      text: `In Moodle, lab ${this.lab} is due ${momentInWords(commonest)} for most students, ` +
+        `but the course's date counts: ${momentInWords(own[0]!)}`,
+      remedy: this.adviseOnMoodle(),
       kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['other date', commonest, own]});
   }
@@ -110,22 +115,20 @@ class WorksheetCheck {
   }
 
   private findDisagreements(): readonly Item[] {
-    const cause = 'A likely cause is the time zone in your Moodle profile, because the worksheet ' +
-      'has its times in that zone. Set it to the course\'s zone, and grade the download again ' +
-      'with a new worksheet. Another cause is a due date that differs between the two';
+    const remedy = this.adviseOnMoodle();
     return [
       ...this.list({
         what: `Late for lab ${this.lab} here, but on time in Moodle`,
         kind: 'lateness-differs',
         confirmsAs: 'late only here',
-        remedy: cause,
+        remedy, describe: describeTime,
         rows: this.rows.filter(row => this.isLateOnlyHere(row)),
       }),
       ...this.list({
         what: `On time for lab ${this.lab} here, but late in Moodle`,
         kind: 'lateness-differs',
         confirmsAs: 'late only in Moodle',
-        remedy: cause,
+        remedy, describe: describeTime,
         rows: this.rows.filter(row => this.isLateOnlyInMoodle(row)),
       }),
     ];
@@ -154,18 +157,27 @@ class WorksheetCheck {
   }
 
   private findRefunds(): readonly Item[] {
-    const hasAdjustment = ({adjustments = []}: Grade): boolean => adjustments
-      .some(({lab, points, isRubric}) => lab === this.lab && points > 0 && isRubric !== true);
+    const listExtras = ({adjustments = []}: Grade): readonly string[] => adjustments
+      .filter(({lab, points, isRubric}) => lab === this.lab && points > 0 && isRubric !== true)
+      .map(({points}) => `+${points}`);
     return this.list({
       what: `These have an extension from Moodle for lab ${this.lab}, and also an adjustment, ` +
         'which may have been a refund of the late penalty',
       kind: 'refunded-twice',
       confirmsAs: 'refunded twice',
-      remedy: 'If it was a refund, take it back with: course undo NUMBER (course history lists ' +
-        'the numbers)',
+      remedy: undefined,
       rows: this.rows.filter(({grade}) =>
-        this.findOwnDate(grade)?.isFromMoodle === true && hasAdjustment(grade)),
+        this.findOwnDate(grade)?.isFromMoodle === true && listExtras(grade).length > 0),
+      isListed: ({entry}) => !this.keptClassDate(entry),
+      describe: ({grade}) => listExtras(grade).join(', '),
     });
+  }
+
+  /** Such a student never had a penalty to refund. The worksheet leaves out the seconds. */
+  private keptClassDate({submittedAt = ''}: WorksheetEntry): boolean {
+    const dates = dueDatesIn(this.grades.run.policy, this.lab);
+    return dates.length > 0 &&
+      dates.every(due => Date.parse(submittedAt) + MINUTE_MS <= Date.parse(due));
   }
 
   /** One worksheet may have been given for several labs, and its extensions be for the last. */
@@ -174,23 +186,21 @@ class WorksheetCheck {
     const later = this.newest.labs.find(lab => dueMs(lab) > dueMs(this.lab));
     if (later === undefined) return [];
     return this.list({
-      what: `One worksheet was given for labs ${this.lab} and ${later}, which have different due ` +
-        `dates. Its extensions also count in lab ${this.lab} for`,
+      what: `Labs ${this.lab} and ${later} were graded from one assignment, but have different due ` +
+        `dates. These students' extensions also count in lab ${this.lab}`,
       kind: 'lateness-differs',
       confirmsAs: 'extension of another lab',
-      remedy: `Grade lab ${this.lab} by itself, with its own worksheet`,
+      remedy: `Grade lab ${this.lab} by itself, from its own assignment`,
       rows: this.rows.filter(({grade}) => this.findOwnDate(grade)?.isFromMoodle === true),
     });
   }
 
   private findDrafts(): readonly Item[] {
-    const ifUnwanted = canConfirm(this.grades)
-      ? `run: course withdraw STUDENT ${this.lab}` : 'override its points in the policy';
     return this.list({
       what: `Graded in lab ${this.lab}, but in Moodle only a draft that was never submitted`,
       kind: 'draft',
       confirmsAs: 'draft',
-      remedy: `If a draft should not count, ${ifUnwanted}`,
+      remedy: this.unlessInCourse('If a draft should not count, override its points in the policy'),
       rows: this.rows.filter(({entry}) => entry.isDraft),
     });
   }
@@ -217,24 +227,33 @@ class WorksheetCheck {
     return UNNUMBERED.test(counting?.submission ?? '');
   }
 
-  private list({kind, confirmsAs, what, remedy, rows}: Listing): readonly Item[] {
-    const items = rows
-      .map(({grade: {submission}}) => withTeam({submission, labs: [this.lab]}, this.grades));
+  private list({kind, confirmsAs, what, remedy, rows, isListed, describe}: Listing): readonly Item[] {
+    const listed = isListed === undefined ? rows : rows.filter(isListed);
+    // Without a course, partners share one grade.
+    const subjects = [...Map.groupBy(listed, ({grade}) => grade)].map(([{submission}, [row]]) => {
+      const detail = describe?.(row!);
+      return withTeam({submission, ...detail && {detail}, labs: [this.lab]}, this.grades);
+    });
     const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
     const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();
-    return listingItem(what, items, kind, remedy)
+    return listingItem(what, subjects, kind, remedy)
       .flatMap(item => this.confirmable(item, {kind: confirmsAs, people, facts}));
   }
 
   private confirmable(item: Item, doubt: Doubt): readonly Item[] {
-    const ofLab = {...item, labs: [this.lab]};
-    if (!canConfirm(this.grades)) return [ofLab];
-    const remedy = `${item.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
-    return offerConfirmation({...ofLab, remedy}, {...doubt, lab: this.lab}, this.grades);
+    return offerConfirmation(item, {...doubt, lab: this.lab}, this.grades);
   }
 
-  private howToExtend(): string {
-    return canConfirm(this.grades) ? 'give it with course extend' : 'give it in the policy';
+  private unlessInCourse(remedy: string): string | undefined {
+    return canConfirm(this.grades) ? undefined : remedy;
+  }
+
+  /** Only a worksheet's file has its times in the zone of the teacher's profile. */
+  private adviseOnMoodle(): string {
+    return isFetched(this.grades.acts, this.lab)
+      ? `If the date in Moodle is wrong, correct it there, and run: course grade ${this.lab}`
+      : 'If the date in Moodle is wrong, or the time zone in your Moodle profile is not the ' +
+        'course\'s, correct that. Then grade the download again with a new worksheet';
   }
 
   private howToGiveWorksheet(): string {
@@ -251,7 +270,11 @@ class WorksheetCheck {
   }
 }
 
+function describeTime({entry: {submittedAt}}: GradedRow): string | undefined {
+  return submittedAt && `handed in ${momentInWords(submittedAt)}`;
+}
+
 function isSameMinute(one: string, other: string): boolean {
-  const minuteOf = (moment: string): number => Math.floor(Date.parse(moment) / 60_000);
+  const minuteOf = (moment: string): number => Math.floor(Date.parse(moment) / MINUTE_MS);
   return minuteOf(one) === minuteOf(other);
 }

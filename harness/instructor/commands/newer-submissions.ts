@@ -6,9 +6,10 @@
  * Read next: gradebook-items.ts; points/moodle-dates.ts.
  */
 import type {HandIn} from '../journal/hand-ins';
-import {listWorksheets, saysReopened} from '../journal/worksheets';
+import {isFetched, listWorksheets, saysReopened} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import type {Grade} from '../model/grade';
+import {momentInWords} from '../model/lateness';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {listConfirmed} from '../points/confirmations';
@@ -16,8 +17,6 @@ import {findMoodleEntries} from '../points/moodle-dates';
 import {MISSING_WORK} from '../points/witnesses';
 import type {Item} from '../reports/items/item';
 import {asRepeated, listingItem, withTeam} from '../reports/items/make';
-
-const REMEDY = 'Download these submissions, and grade them with --moodle and a fresh worksheet';
 
 export function findNewerSubmissions(grades: ClassGrades): readonly Item[] {
   return grades.labs
@@ -36,9 +35,13 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
     // The time in a reopened row is that of the reopening.
     const times = listEntries(grade).filter(entry => !saysReopened(entry))
       .flatMap(({submittedAt}) => submittedAt ?? []).filter(time => Date.parse(time) > seenMs);
-    return times.length === 0 ? [] : [{submission: grade.submission, labs: [lab], facts: times}];
+    if (times.length === 0) return [];
+    const detail = `handed in ${momentInWords(times[0]!)}`;
+    return [withTeam({submission: grade.submission, detail, labs: [lab], facts: times}, classGrades)];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
+  const remedy = isFetched(acts, lab) ? `To fetch these submissions, run: course grade ${lab}`
+    : 'Download these submissions, and grade them with --moodle and a fresh worksheet';
   const confirmed = listConfirmedReopenings(classGrades, lab);
   const isZeroConfirmed = (grade: Grade): boolean =>
     peopleOf(grade).some(person => confirmed.includes(person));
@@ -47,11 +50,11 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
     .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
     .map(({submission}) => ({submission, labs: [lab]}));
   return asRepeated([
-    ...listingItem(what, newer.map(item => withTeam(item, classGrades)), 'not-graded', REMEDY)
-      .map(matter => ({...matter, confirmsAs: 'newer in Moodle'})),
+    ...listingItem(what, newer, 'not-graded', remedy)
+      .map(item => ({...item, confirmsAs: 'newer in Moodle'})),
     ...listingItem(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
       'no-zero', 'Fetch the earlier attempt from Moodle, and grade it with --at')
-      .map(matter => ({...matter, confirmsAs: 'reopened in Moodle'})),
+      .map(item => ({...item, confirmsAs: 'reopened in Moodle'})),
   ]);
 }
 

@@ -8,8 +8,14 @@ import type {ActStamps} from './acts';
 import type {KitDigests} from './same-tests';
 import type {Shard} from './shards';
 
-/** A corrected roster can end the warning that begins with these words. */
-export const NOT_IN_ROSTER = 'Handed in, but not in the roster';
+/** Kits before 0.13.0 stored no `notInRoster`, so their warning is known by these words. */
+const FORMER_NOT_IN_ROSTER = 'Handed in, but not in the roster: ';
+
+/** A corrected roster ends this one of a finding's warnings, once it has these submissions. */
+export interface RosterWarning {
+  readonly warning: string;
+  readonly names: readonly string[];
+}
 
 export interface DownloadFinding {
   readonly kind: 'download';
@@ -18,9 +24,10 @@ export interface DownloadFinding {
   readonly submissionCount: number;
   /** Each shard of a grading has a finding of its own. */
   readonly shard?: Shard;
-  /** These would have stopped the grading without --anyway. */
+  /** These would have stopped the grading. They raise no item, because --anyway confirms them. */
   readonly doubts: readonly string[];
   readonly warnings: readonly string[];
+  readonly notInRoster?: RosterWarning;
   /** A hash of the worksheet that was ignored last, since schema 12. */
   readonly ignoredWorksheet?: string;
   /** These checksums are of earlier submissions that the download lacked. */
@@ -44,6 +51,14 @@ export interface DoubtLine extends ActStamps {
   readonly finding: DownloadFinding | TestsFinding;
 }
 
+/** An older kit's warning has only the first ten names, and then a count of the others. */
+export function findRosterWarning(finding: DownloadFinding): RosterWarning | undefined {
+  if (finding.notInRoster !== undefined) return finding.notInRoster;
+  const warning = finding.warnings.find(text => text.startsWith(FORMER_NOT_IN_ROSTER));
+  if (warning === undefined) return undefined;
+  return {warning, names: warning.slice(FORMER_NOT_IN_ROSTER.length).split(', ')};
+}
+
 /**
  * Drops each note that names a student. The whole note goes, because a file's name in it may spell
  * the student in ways that no search finds.
@@ -55,6 +70,10 @@ export function withoutTellingNotes(
 ): DownloadFinding {
   const isHarmless = (note: string): boolean =>
     ![note, ...note.split(/[:,] | \(|\)|begins with /)].some(text => text && isTelling(text));
-  const {doubts, warnings} = finding;
-  return {...finding, doubts: doubts.filter(isHarmless), warnings: warnings.filter(isHarmless)};
+  const {doubts, warnings, notInRoster, ...rest} = finding;
+  return {
+    ...rest, doubts: doubts.filter(isHarmless), warnings: warnings.filter(isHarmless),
+    ...notInRoster && isHarmless(notInRoster.warning) &&
+      {notInRoster: {...notInRoster, names: notInRoster.names.filter(isHarmless)}},
+  };
 }

@@ -18,7 +18,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {findMoodleEntries} from '../points/moodle-dates';
 import type {GroupUpload, ReportContext} from './formats/report-maker';
 import type {Item} from './items/item';
-import {asHarmless, listingItem, offerConfirmation} from './items/make';
+import {listingItem, offerConfirmation} from './items/make';
 
 /** One submission in a download of Canvas or Moodle. */
 export interface PlatformUpload {
@@ -39,7 +39,6 @@ interface StoredUpload extends PlatformUpload {
 
 /** The part of a name from Canvas that a team's copies share: the file's number and its name. */
 const CANVAS_FILE = /^(?:(?:LATE_)?anon_[A-Za-z0-9]+|.+?_\d+)_(\d{3,}_.+)$/s;
-
 
 /** Returns the labs of each grading, with the newest last. */
 export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
@@ -150,11 +149,12 @@ function doubtPartners(
     `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has the class ` +
     'list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No submission" the ' +
     'page that grades.csv names. A group assignment avoids this';
-  const items = uploads.map(({name}) => ({shown: name, labs}));
   const people = [...new Set(uploads.flatMap(({unsure = []}) => unsure))];
+  const about = [...new Set(people.flatMap(person => grades.gradeOf(person) ?? []))]
+    .map(({submission}) => ({submission, labs}));
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
-  return asHarmless(listingItem(what, items, 'no-page', remedy))
-    .flatMap(item => offerConfirmation({...item, file: 'feedback.zip'}, doubt, grades));
+  return listingItem(what, uploads.map(({name}) => ({name, labs})), 'no-page', remedy)
+    .flatMap(item => offerConfirmation({...item, about, file: 'feedback.zip'}, doubt, grades));
 }
 
 /** An older download adds only the uploads of students whom no newer one has. */

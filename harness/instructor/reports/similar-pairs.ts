@@ -11,7 +11,7 @@ import {checksumOf} from '../../submission/checksum';
 import {plainCell} from '../model/plain-text';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, findOpen} from '../points/confirmations';
 import type {Confirmable} from '../points/confirmations';
 import {pairForStaff} from './anonymous-view';
 import type {Excerpt, Findings, PairFinding, PairSide} from './findings';
@@ -117,24 +117,27 @@ function nameSides(finding: PairFinding, holders: Holders, file: string): readon
   }));
 }
 
-/** Makes one matter for each comparison's labs. */
+/** Makes one item for each comparison's labs. */
 export function findPairItems(pairs: readonly StandingPair[]): readonly Item[] {
   return [...Map.groupBy(pairs, ({labs}) => String(labs)).values()].map(own => {
     const {labs} = own[0]!;
     const byNames =
       Map.groupBy(own, ({one, other}) => JSON.stringify([one.name, other.name].sort()));
-    const items = [...byNames.values()].map(same => {
+    const subjects = [...byNames.values()].map(same => {
       const {one, other, open} = same.at(-1)!;
       const shown = `${one.name} and ${other.name}`;
       return {shown, submission: one.name, other: other.name, labs, ...open};
     });
-    const headline = countOf(items.length, 'pair shares code', 'pairs share code');
+    const headline = countOf(subjects.length, 'pair shares code', 'pairs share code');
     const text = `${headline} in ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, which ` +
-      `is a lead and no proof (see report/${SIMILAR_PAGE}): ${nameList(listShown(items))}`;
+      `is a lead and no proof (see report/${SIMILAR_PAGE}): ${nameList(listShown(subjects))}`;
     const codedItems = own.flatMap(({open}) => (open ? {...open, submission: undefined} : []));
-    const remedy = `Read the code. To dismiss a harmless pair, ${
-      codedItems.length === 0 ? 'delete the file that the page names' : `run ${HOW_TO_CONFIRM}`}`;
-    return {kind: 'similar', labs, about: items, text, remedy, codedItems, page: SIMILAR_PAGE};
+    const remedy = codedItems.length > 0
+      ? undefined : 'Read the code. To dismiss a harmless pair, delete the file that the page names';
+    const details = [`${headline}, which is a lead and no proof`];
+    return {
+      kind: 'similar', labs, about: subjects, text, details, remedy, codedItems, page: SIMILAR_PAGE,
+    };
   });
 }
 

@@ -10,9 +10,12 @@ import type {Grade} from '../../model/grade';
 import {worthOf} from '../../model/policy';
 import type {Subject} from '../items/item';
 import {mayBeLatePolicy, textForCanvas, warnOfCanvasRules} from './canvas-doubts';
+import {labsOfPart, unlessInCourse} from './file-items';
 import {surePoints} from './match-students';
 import type {CanvasColumn, ReportContext} from './report-maker';
-import {EXCUSED, hasOtherMark, labsOfPart, numberInCell, staysDifferent, toItem} from './upload';
+import {
+  describeCell, EXCUSED, hasOtherMark, numberInCell, staysDifferent, toSubject,
+} from './upload';
 import type {Cell, Upload} from './upload';
 
 export interface ExportedColumn {
@@ -26,23 +29,10 @@ export interface ExportedColumn {
   readonly grades: readonly Grade[];
 }
 
-const NOT_ASSIGNED = {
-  confirmsAs: 'not assigned in Canvas',
-  kind: 'cell-refused',
-  remedy: 'Assign it to them in Canvas, and export the gradebook again',
-} as const;
-
-const HIDDEN = {
-  confirmsAs: 'hidden in Canvas',
-  kind: 'anonymous',
-  about: [],
-  remedy: 'Once anonymous grading is turned off in Canvas, export the gradebook again',
-} as const;
-
 export function fillColumn(upload: Upload, exported: ExportedColumn, context: ReportContext): void {
   const {column} = exported;
   const cells = exported.cells.filter(isAssigned);
-  raiseSkipped(upload, exported);
+  raiseSkipped(upload, exported, context);
   if (!cells.some(isInUse)) {
     const differing = cells.filter(cell => staysDifferent(cell) && !hasExcuse(cell));
     if (isGradedHere(column, context)) upload.raiseDiffering(differing, advise(differing, column));
@@ -57,7 +47,7 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
     const isLowered = mayBeLatePolicy(cell, context);
     if (!isOmitted) upload.fill(cell, text, isLowered ? lowered : undefined);
     else if (!hasOtherMark(cell)) continue;
-    else if (isLowered) lowered.push(toItem(cell, `${cell.mark} of ${cell.student.shown}`));
+    else if (isLowered) lowered.push(describeCell(cell, cell.mark));
     else differing.push(cell);
   }
   warnOfCanvasRules({column, cells, lowered}, context);
@@ -65,14 +55,26 @@ export function fillColumn(upload: Upload, exported: ExportedColumn, context: Re
 }
 
 /** A hidden column shows neither its marks nor who is assigned, so it cannot be filled safely. */
-function raiseSkipped(upload: Upload, {column, title, isHidden, cells}: ExportedColumn): void {
+function raiseSkipped(
+  upload: Upload, {column, title, isHidden, cells}: ExportedColumn, context: ReportContext,
+): void {
   const skipped = cells.filter(cell => !isAssigned(cell) && hasPoints(cell));
   if (!isHidden) {
-    upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-      skipped.map(cell => toItem(cell, cell.student.shown)), NOT_ASSIGNED);
+    const why = `Canvas would skip the points, because "${column.title}" is not assigned to`;
+    const subjects = skipped.map(cell => toSubject(cell, {shown: cell.student.shown}));
+    upload.raise(why, subjects, {
+      kind: 'cell-refused', confirmsAs: 'not assigned in Canvas', details: [`${why} them`],
+      remedy: unlessInCourse(context, 'Assign it to them in Canvas, and export the gradebook again'),
+    });
   } else if (skipped.length > 0) {
-    upload.warn(`has no points for "${title}", because the gradebook was exported while Canvas ` +
-      'hid the names', {...HIDDEN, facts: [title], ...labsOfPart(column)});
+    const labs = labsOfPart(column);
+    const line = `has no points for "${title}", because the gradebook was exported while Canvas ` +
+      'hid the names';
+    upload.warn(line, {
+      kind: 'anonymous', confirmsAs: 'hidden in Canvas', facts: [title], labs,
+      about: [{name: title, labs}],
+      remedy: 'Once anonymous grading is turned off in Canvas, export the gradebook again',
+    });
   }
 }
 
@@ -116,7 +118,7 @@ function hasArrived(cell: Cell): boolean {
 
 function advise(differing: readonly Cell[], {lab}: CanvasColumn): string {
   const toKeep = lab !== undefined && differing.some(hasExcuse)
-    ? `To excuse a student, run course excuse ID ${lab}, or add "ID": {"excused": [${lab}]} to ` +
-      'the policy\'s students' : 'To keep a mark, adjust the points';
+    ? `To excuse a student, add "ID": {"excused": [${lab}]} to the policy's students`
+    : 'To keep a mark, adjust the points';
   return `${toKeep}. Otherwise correct these cells in Canvas, and export the gradebook again`;
 }

@@ -5,13 +5,13 @@
  * settles a doubt about it for the lab.
  * Read next: canvas-column.ts, which fills the cells; ../canvas-work.ts.
  */
-import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import type {Item, Subject} from '../items/item';
 import type {ItemKind} from '../items/kinds';
-import {confirmableItem, summarizeSubjects} from '../items/make';
+import {confirmableItem} from '../items/make';
+import {summarizeCells, unlessInCourse} from './file-items';
 import {isTotal, listed} from './match-students';
 import type {CanvasColumn, GradePart, ReportContext} from './report-maker';
-import {EXCUSED, numberInCell, partInWords, toItem} from './upload';
+import {EXCUSED, numberInCell, partInWords, toSubject} from './upload';
 import type {Cell} from './upload';
 
 export interface FilledColumn {
@@ -23,11 +23,9 @@ export interface FilledColumn {
 
 interface Doubt {
   readonly what: string;
-  readonly items: readonly Subject[];
+  readonly subjects: readonly Subject[];
   readonly kind: ItemKind;
-  readonly remedy: string;
-  /** The condition under which staff may confirm it. */
-  readonly ifHarmless: string;
+  readonly remedy: string | undefined;
 }
 
 const INDIVIDUAL_BOX = '"Assign Grades to Each Student Individually"';
@@ -38,11 +36,9 @@ export function warnOfCanvasRules(filled: FilledColumn, context: ReportContext):
   const forLab = (kind: string, doubt: Doubt): readonly Item[] => {
     // Only a course can confirm a doubt.
     if (canvas?.isForTerm !== true || canvasWork === undefined) return toItems(doubt);
-    const remedy = `${doubt.remedy}. ${doubt.ifHarmless}, run once for the lab: ${HOW_TO_CONFIRM}`;
     const former = [[kind, [], undefined, [partInWords(column)]], [kind, partInWords(column)]];
     const identity = {kind, lab: column.lab, facts: [column.extra ?? column.column], former};
-    return toItems({...doubt, remedy})
-      .flatMap(item => confirmableItem(item, canvasWork.findOpen(identity)));
+    return toItems(doubt).flatMap(item => confirmableItem(item, canvasWork.findOpen(identity)));
   };
   const warn = (kind: string, doubt: Doubt): void => {
     for (const {text, ...gist} of forLab(kind, doubt)) {
@@ -68,10 +64,11 @@ export function mayBeLatePolicy(
     context.canvasWork?.isMarkedLate(grade!, part.lab) === true;
 }
 
-function toItems({what, items, kind, remedy}: Doubt): readonly Item[] {
-  if (items.length === 0) return [];
-  const names = listed([...new Set(items.map(({shown}) => shown!))]);
-  return [{text: `canvas.csv: ${what}: ${names}`, remedy, ...summarizeSubjects(items, kind)}];
+function toItems({what, subjects, kind, remedy}: Doubt): readonly Item[] {
+  if (subjects.length === 0) return [];
+  const names = listed([...new Set(subjects.map(({shown}) => shown!))]);
+  const cause = `canvas.csv: ${what}`;
+  return [{text: `${cause}: ${names}`, details: [cause], remedy, ...summarizeCells(subjects, kind)}];
 }
 
 /** Students hand nothing in to the assignments for an exam or for the total of a term. */
@@ -102,17 +99,19 @@ function findUnequalPartners({column, cells}: FilledColumn, context: ReportConte
   const isInDoubt = isAssignmentOfWork(column, context) &&
     canvasWork?.isGradedIndividually(column.lab) === false;
   const cellsByName = Map.groupBy(cells, ({grade}) => grade?.submission);
-  const items = (isInDoubt ? canvasWork.listPartners(column.lab) : [])
+  const subjects = (isInDoubt ? canvasWork.listPartners(column.lab) : [])
     .map(team => team.flatMap(({submission}) => cellsByName.get(submission) ?? []))
     .flatMap(listOverwritten)
-    .map(cell => toItem(cell, `${cell.student.shown} has ${markAfterUpload(cell) || 'none'}`));
+    .map(cell => {
+      const detail = `has ${markAfterUpload(cell) || 'none'}`;
+      return toSubject(cell, {detail, shown: `${cell.student.shown} ${detail}`});
+    });
   return {
     what: `partners have different points in ${partInWords(column)}. Unless the box ` +
       `${INDIVIDUAL_BOX} is ticked, Canvas gives a whole group the points of its last row`,
-    items,
+    subjects,
     kind: 'group-box',
-    remedy: 'Tick that box in the assignment before you upload',
-    ifHarmless: 'If it is ticked, or the assignment has no groups in Canvas',
+    remedy: unlessInCourse(context, 'Tick that box in the assignment before you upload'),
   };
 }
 
@@ -120,9 +119,8 @@ function describeLowered({column, lowered}: FilledColumn): Doubt {
   return {
     what: `replaces lower marks of LATE students in ${partInWords(column)}. These may come from ` +
       'Canvas\'s own late policy, which would take its penalty off again after the upload',
-    items: lowered,
+    subjects: lowered,
     kind: 'foreign-mark',
     remedy: 'Use the late policy of Canvas or of the kit, and not both',
-    ifHarmless: 'If Canvas\'s policy explains these marks',
   };
 }

@@ -14,12 +14,12 @@ import {studentsOf} from '../../model/grade';
 import type {Grade, Student} from '../../model/grade';
 import {isNameWithin} from '../../model/name-keys';
 import {worthOf} from '../../model/policy';
-import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import {ALL_LABS} from '../items/item';
 import type {FileItem} from '../items/item';
 import {listShown, summarizeSubjects} from '../items/make';
 import {isUnmatched} from '../senders';
 import {fillColumn} from './canvas-column';
+import {labsOfPart, unlessInCourse} from './file-items';
 import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {
@@ -29,7 +29,7 @@ import {
 import type {Matched, StudentRow} from './match-students';
 import {UnusableFile} from './report-maker';
 import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
-import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
+import {numberInCell, partInWords, Upload} from './upload';
 
 const WHAT = 'the Canvas gradebook';
 const FORM = {what: WHAT, titles: ['ID', 'Section']};
@@ -42,11 +42,6 @@ const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Sco
 /** Canvas adds "(scores hidden from instructors)" to this note, in the user's language. */
 const HIDDEN_NOTE = /^Manual Posting\s*\S/i;
 
-const UNCOUNTED_COLUMN: FileItem = {
-  kind: 'no-column', labs: ALL_LABS, about: [], file: 'canvas.csv',
-  confirmsAs: 'column without points',
-  remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
-};
 const UPLOAD = {file: 'canvas.csv', importer: {canExcuse: true, canClear: true}} as const;
 
 export const canvas: ReportMaker = {
@@ -87,7 +82,7 @@ function filledIn(
     fillColumn(upload, {column, title, isHidden, cells, grades}, context);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
-      tell(`canvas.csv: ${why}`, {...UNCOUNTED_COLUMN, facts: [title]});
+      tell(`canvas.csv: ${why}`, describeUncounted({...column, title}));
       continue;
     }
     warnOfIgnoredTitle(upload, {...column, title});
@@ -100,7 +95,7 @@ function filledIn(
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
     if (most === 0 && isForTerm) continue;
     if (possible !== '' && numberInCell(possible) !== most) {
-      const gist = gistOfScale(grades, column, context);
+      const gist = describeScale(grades, {...column, title}, context);
       upload.warn(`"${column.title}" is out of ${possible} in Canvas, and the points are out of ` +
         String(most), gist && {...gist, facts: [title, possible, most]});
     }
@@ -108,8 +103,21 @@ function filledIn(
   const known = isForTerm ? grades.flatMap(studentsOf) : students.map(({student}) => student);
   tellLoneMembers(matched, students,
     {...context, canConfirm: isForTerm === true, key: chooseRosterKey(known)});
-  tellWhoIsLeftOut(matched, upload, tell);
+  tellWhoIsLeftOut(matched, upload, context);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+function aboutColumn(column: CanvasColumn): Pick<FileItem, 'labs' | 'about'> {
+  const labs = labsOfPart(column);
+  return {labs, about: [{name: column.title, labs}]};
+}
+
+function describeUncounted(column: CanvasColumn): FileItem {
+  return {
+    kind: 'no-column', ...aboutColumn(column), file: 'canvas.csv',
+    confirmsAs: 'column without points', facts: [column.title],
+    remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
+  };
 }
 
 function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
@@ -118,25 +126,25 @@ function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
   const text = `Canvas ignores "${column.title}" in an import, because its title contains ` +
     `"${words}". Rename the assignment, and export the gradebook again`;
   const doubt = {confirmsAs: 'ignored column', facts: [column.title]};
-  upload.warn(text, {...doubt, kind: 'no-column', about: [], ...labsOfPart(column)});
+  upload.warn(text, {...doubt, kind: 'no-column', ...aboutColumn(column)});
 }
 
-function tellWhoIsLeftOut(matched: Matched, upload: Upload, tell: ReportContext['tell']): void {
-  tellKept(upload.listUntouched(matched), 'canvas.csv', tell);
+function tellWhoIsLeftOut(matched: Matched, upload: Upload, context: ReportContext): void {
+  tellKept(upload.listUntouched(matched), 'canvas.csv', context.tell);
   const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
-  tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
+  tellUnmatched({...matched, withoutGrade}, {file: 'canvas.csv', labs: ALL_LABS}, context);
 }
 
-/** A term's total is out of fewer points until its last lab is graded, and that is no matter. */
-function gistOfScale(
-  grades: readonly Grade[], column: CanvasColumn, {policy}: ReportContext,
+/** A term's total is out of fewer points until its last lab is graded, which needs no item. */
+function describeScale(
+  grades: readonly Grade[], column: CanvasColumn, context: ReportContext,
 ): Omit<FileItem, 'file'> | undefined {
   const isPartial = isTotal(column) && allLabs().some(lab =>
-    worthOf(policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
+    worthOf(context.policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
   if (isPartial) return undefined;
-  const remedy = 'Correct the maximum in Canvas, and export the gradebook again';
   return {
-    kind: 'other-scale', confirmsAs: 'maximum in Canvas', about: [], remedy, ...labsOfPart(column),
+    kind: 'other-scale', confirmsAs: 'maximum in Canvas', ...aboutColumn(column),
+    remedy: unlessInCourse(context, 'Correct the maximum in Canvas, and export the gradebook again'),
   };
 }
 
@@ -173,23 +181,26 @@ function tellLoneMembers(
 ): void {
   const {tell, groupUploads = [], canvasWork, canConfirm, key} = context;
   const groups = rows.flatMap(({row, shown, number}) => {
-    const {submission = '', students} = grades.get(row) ?? {};
+    const {submission = '', students, labs = []} = grades.get(row) ?? {};
     const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
     const isAlone = students === undefined && groupUploads.every(own => own.name !== submission);
     const isGroup = owner === number && isAlone && !isNameWithin(shown, name ?? '');
     if (!isGroup) return [];
     const open = canvasWork?.findOpen({kind: 'group', facts: [submission]}, grades.get(row));
     if (canvasWork !== undefined && open === undefined) return [];
-    return {submission, shown: `${submission} (${shown})`, labs: ALL_LABS, ...canConfirm && open};
+    return {
+      submission, shown: `${submission} (${shown})`, detail: `uploaded as ${submission}`,
+      labs: labs.map(({lab}) => lab), ...canConfirm && open,
+    };
   });
   if (groups.length === 0) return;
-  const names = listed(listShown(groups));
-  const advice = canConfirm ? `. For a student who worked alone, run ${HOW_TO_CONFIRM}` : '';
-  tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
-    `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +
-    `with a line for each member: file, ${key}${advice}`,
-  {...summarizeSubjects(groups, 'team-differs'),
-    confirmsAs: 'groups', file: 'canvas.csv'});
+  const remedy = `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster ` +
+    `(--roster) with a line for each member: file, ${key}`;
+  const cause = 'look like groups, and Canvas names only one member';
+  tell(`canvas.csv: ${listed(listShown(groups))}: these ${cause}. ${remedy}`, {
+    ...summarizeSubjects(groups, 'team-differs'), file: 'canvas.csv',
+    details: [`Their uploads ${cause}`, remedy], confirmsAs: 'groups', isConfirmedWithoutLabs: true,
+  });
 }
 
 /** A single file is named 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */

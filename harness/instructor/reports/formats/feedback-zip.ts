@@ -11,15 +11,14 @@
 import zlib from 'node:zlib';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
-import {nameList} from '../../people/name-list';
 import {ClassRows} from '../anonymous-view';
 import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {ALL_LABS} from '../items/item';
 import type {FileItem} from '../items/item';
-import {summarizeSubjects} from '../items/make';
 import {findSharedPart, listPersonalParts} from '../shared-feedback';
+import {summarizeCells} from './file-items';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
 import type {GroupUpload, ReportContext} from './report-maker';
@@ -33,7 +32,6 @@ const MOODLE = /^.+_assignsubmission_[a-z]+/s;
 export const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
-
 
 /** Both are made only on demand. */
 interface Feedback {
@@ -146,13 +144,13 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellItem(context, why, some, {confirmsAs: 'no page', remedy: listPages(some, all)});
-  tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
-    'feedback/', without.filter(grade => withHeld.has(grade)));
+    tellItem({why, grades: some, all, confirmsAs: 'no page'}, context);
+  tell('no page for these, because a partner\'s grade is held back',
+    without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
-  tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
-    'PDF. Send them their page in feedback/', unexplained.filter(grade => ofCanvas.has(grade)));
-  tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
+  tell('no page for these, because Canvas would show it as a file of their kind, such as a PDF',
+    unexplained.filter(grade => ofCanvas.has(grade)));
+  tell('Moodle drops the page of a folder without a number',
     grades.filter(grade => unnumbered.has(grade)));
   const others = unexplained.filter(grade => !ofCanvas.has(grade));
   if (answers.length > 0 || held.length > 0) tellMissing(others, all, context);
@@ -171,21 +169,25 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
   return new Set(uploads.flatMap(({members}) => members));
 }
 
-function tellItem(
-  context: ReportContext, why: string, grades: readonly Grade[],
-  rest: Pick<FileItem, 'confirmsAs' | 'remedy' | 'facts'>,
-): void {
-  if (grades.length === 0) return;
-  const gist = summarizeSubjects(grades.map(({submission}) => ({submission, labs: ALL_LABS})), 'no-page');
-  const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, file: 'feedback.zip'});
+interface Unanswered extends Pick<FileItem, 'confirmsAs' | 'facts'> {
+  readonly why: string;
+  readonly grades: readonly Grade[];
+  /** The names of the pages depend on the whole class. */
+  readonly all: readonly Grade[];
 }
 
-/** Names the files to send. */
-function listPages(some: readonly Grade[], all: readonly Grade[]): string {
+/** Each student's detail is the file to send her. */
+function tellItem({why, grades, all, ...identity}: Unanswered, context: ReportContext): void {
+  if (grades.length === 0) return;
   const files = fileNamesOf(all.map(({submission}) => submission));
-  const pages = [...new Set(some)].map(grade => feedbackFile(files[all.indexOf(grade)]!));
-  return `${pages.length === 1 ? 'The page is' : 'The pages are'} ${nameList(pages)}`;
+  const labs = context.uploadLabs ?? ALL_LABS;
+  const subjects = grades.map(grade =>
+    ({submission: grade.submission, detail: feedbackFile(files[all.indexOf(grade)]!), labs}));
+  const names = listed(grades.map(({submission}) => submission));
+  context.tell(`feedback.zip: ${why}. Send them their page in feedback/: ${names}`, {
+    ...summarizeCells(subjects, 'no-page'), ...identity, isConfirmedWithoutLabs: true,
+    file: 'feedback.zip', details: [`feedback.zip: ${why}`],
+  });
 }
 
 function tellMissing(
@@ -195,9 +197,7 @@ function tellMissing(
     labs.some(({lab}) => context.uploadLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
   const waiting = grades.filter(hasLab);
-  const remedy = 'Send them their page, or grade a download that includes them. ' +
-    listPages(waiting, all);
-  tellItem(context, why, waiting, {confirmsAs: 'not in the download', remedy});
+  tellItem({why, grades: waiting, all, confirmsAs: 'not in the download'}, context);
   // Any student may be the author of an anonymous upload.
   const rows = new ClassRows(all);
   if (context.uploadLabs?.some(lab => rows.hidesNames(lab))) return;
@@ -220,13 +220,11 @@ function tellPersonalParts(
     .flatMap(listPersonalParts)
     .filter(({member}) => !withOwnFile.has(member));
   const members = parts.map(({member}) => member);
-  const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
-    'so send them their page in feedback/';
-  tellItem(context, why, [...new Set(members)], {
-    confirmsAs: 'personal part',
-    remedy: listPages(members, all),
+  tellItem({
+    why: 'a group\'s file has only what its members share. These have a personal part too',
+    grades: [...new Set(members)], all, confirmsAs: 'personal part',
     facts: parts.map(({facts}) => facts),
-  });
+  }, context);
 }
 
 function planAnswer(upload: Upload): PlannedAnswer | readonly PlannedAnswer[] {

@@ -19,9 +19,8 @@ import {isWaitingSender} from '../senders';
 import {isAddress} from '../../people/identity-keys';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
-import {ALL_LABS} from '../items/item';
-import type {Subject, UploadFile} from '../items/item';
-import {summarizeSubjects} from '../items/make';
+import type {FileItem, Subject} from '../items/item';
+import {summarizeCells, unlessInCourse} from './file-items';
 import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
@@ -49,8 +48,10 @@ export interface Matched<One extends HandedIn = Grade> {
   readonly unmatched: readonly string[];
   readonly withoutGrade: readonly StudentRow[];
   /** These submissions got a row that has another id or e-mail than their students. */
-  readonly doubtful?: readonly Subject[];
+  readonly doubtful?: readonly Placed[];
 }
+
+type Placed = Omit<Subject, 'labs'>;
 
 /** One student, with a grade that may be a whole group's. */
 interface Member<One extends HandedIn = HandedIn> {
@@ -107,7 +108,7 @@ function hasNews(member: Member): boolean {
 /** A gradebook may use other ids than the course. They count only if some student's id agrees. */
 function findDoubtfulRows(
   matched: ReadonlyMap<number, Member>, rows: readonly StudentRow[],
-): readonly Subject[] {
+): readonly Placed[] {
   const pairs = rows.flatMap(row => {
     const {grade, student} = matched.get(row.row) ?? {};
     return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, student!)};
@@ -115,8 +116,8 @@ function findDoubtfulRows(
   const kinds = (['id', 'email'] as const).filter(kind => pairs.some(({agrees}) => agrees[kind]));
   return pairs
     .filter(({agrees}) => !agrees.id && !agrees.email && kinds.some(kind => agrees[kind] === false))
-    .map(({row, grade: {submission}}) => ({submission, shown: `${submission} as ${row.shown}`,
-      labs: ALL_LABS}));
+    .map(({row, grade: {submission}}) =>
+      ({submission, shown: `${submission} as ${row.shown}`, detail: `in the row of ${row.shown}`}));
 }
 
 /** A result is undefined if one side has no such key. */
@@ -247,26 +248,34 @@ const TOLD_MOST = 20;
 
 /** Lines for the instructor: nobody is left out silently. */
 export function tellUnmatched(
-  {unmatched, withoutGrade, doubtful = []}: Matched, where: UploadFile,
-  tell: ReportContext['tell'],
+  {unmatched, withoutGrade, doubtful = []}: Matched, {file, labs}: Pick<FileItem, 'file' | 'labs'>,
+  context: ReportContext,
 ): void {
+  const {tell} = context;
+  const summarize = (placed: readonly Placed[], confirmsAs: string, cause: string): FileItem => ({
+    ...summarizeCells(placed.map(subject => ({...subject, labs})), 'no-row'),
+    file, confirmsAs, isConfirmedWithoutLabs: true, details: [cause],
+    remedy: unlessInCourse(context,
+      'Correct the class list or the platform\'s list, and export that again'),
+  });
   if (unmatched.length > 0) {
-    // A member of a group is shown behind the submission's name.
-    const items = unmatched.map(shown => ({shown, submission: shown.replace(/ \([^()]*\)$/, ''),
-      labs: ALL_LABS}));
-    const gist = summarizeSubjects(items, 'no-row');
-    const remedy = 'Correct the class list or the platform\'s list, and export that again';
-    tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
-      listed(unmatched), {...gist, file: where, confirmsAs: `no row in ${where}`, remedy});
+    // A member of a group is shown after the submission's name.
+    const placed = unmatched.map(shown => {
+      const submission = shown.replace(/ \([^()]*\)$/, '');
+      return submission === shown ? {submission} : {submission, name: shown};
+    });
+    const cause = `The export for ${file} has no row for them, or more than one`;
+    tell(`${file}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
+      listed(unmatched), summarize(placed, `no row in ${file}`, cause));
   }
   if (doubtful.length > 0) {
-    const gist = summarizeSubjects(doubtful, 'no-row');
-    tell(`${where}: these points went into a row with another id or e-mail, which may be a ` +
-      `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`,
-    {...gist, file: where, confirmsAs: `namesake in ${where}`});
+    const why = 'went into a row with another id or e-mail, which may be a namesake\'s';
+    const names = listed(doubtful.map(({shown}) => shown!));
+    tell(`${file}: these points ${why} (make the lists agree): ${names}`,
+      summarize(doubtful, `namesake in ${file}`, `In ${file}, their points ${why}`));
   }
   if (withoutGrade.length > 0) {
-    tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +
+    tell(`${file}: no submission for ${counted(withoutGrade.length, 'student')}: ` +
       listed(withoutGrade.map(({shown}) => shown)));
   }
 }

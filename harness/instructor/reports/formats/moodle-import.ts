@@ -20,17 +20,16 @@ import {plainCell} from '../../model/plain-text';
 import {worthOf} from '../../model/policy';
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {ClassRows, isAnonymous} from '../anonymous-view';
-import {ALL_LABS} from '../items/item';
-import {summarizeSubjects} from '../items/make';
+import {ALL_LABS, joinLabs, namedLabs} from '../items/item';
 import {listImportKeys} from '../report-memory';
 import {decideCell} from './cells';
 import type {Decision} from './cells';
+import {labsOfPart, summarizeCells, unlessInCourse} from './file-items';
 import {labsOf} from './grades-csv';
 import {listed, membersOf, mostOf, surePoints, tellDoubts, tellHeld} from './match-students';
 import type {GradePart, ReportContext} from './report-maker';
 import {listCountingLabs} from './totals-csv';
-import {labsOfPart, LEAVES_MARKS, partInWords} from './upload';
-
+import {LEAVES_MARKS, partInWords} from './upload';
 
 const IMPORTER = {canExcuse: false, canClear: true};
 
@@ -54,17 +53,6 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
   const waiting = grades.filter(({awaitingTime}) => awaitingTime).map(({submission}) => submission);
   if (waiting.length > 0) tell(`moodle.csv: no row until each lab has a time: ${listed(waiting)}`);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
-  const roster = unknown.some(isAnonymous) ? '' : ', or else a roster (--roster)';
-  const remedy = hasMoodleName(unknown.map(({submission}) => submission))
-    ? `Grade the download again, and give ${GIVE_WORKSHEET}${roster}`
-    : 'Give the e-mails in the class list or in a roster (--roster)';
-  if (unknown.length > 0) {
-    const gist = summarizeSubjects(unknown.map(({submission}) => ({submission, labs: ALL_LABS})),
-      'no-row');
-    tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
-      'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)), {...gist, file: 'moodle.csv', confirmsAs: 'no e-mail', remedy});
-  }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
     hasWork(grade, lab) && mayBeOf(student, grade));
@@ -77,17 +65,32 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
   const [lost, sure] = [true, false].map(wanted => rows.filter(row => wanted === labs
     .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
-  if (lost!.length > 0) {
-    const gist = summarizeSubjects(lost!.map(({grade: {submission}}) => ({submission, labs: ALL_LABS})),
-      'no-row');
-    tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
-      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`,
-    {...gist, file: 'moodle.csv', confirmsAs: 'left out of moodle.csv', remedy});
-  }
+  tellLeftOut({unknown, lost: lost!.map(({grade}) => grade)}, context);
   rememberRows({imported, rows: sure!}, grades, context);
   const parts =
     listParts(graded, context).filter(({lab}) => lab === undefined || !lacksColumn(all, lab));
   return importTable({rows: sure!, parts}, graded, context);
+}
+
+/** @param lost may have handed in one of the submissions whose students are `unknown`. */
+function tellLeftOut(
+  {unknown, lost}: Record<'unknown' | 'lost', readonly Grade[]>, context: ReportContext,
+): void {
+  const roster = unknown.some(isAnonymous) ? '' : ', or else a roster (--roster)';
+  const remedy = hasMoodleName(unknown.map(({submission}) => submission))
+    ? `Grade the download again, and give ${GIVE_WORKSHEET}${roster}`
+    : unlessInCourse(context, 'Give the e-mails in the class list or in a roster (--roster)');
+  const tell = (grades: readonly Grade[], confirmsAs: string, count: string, why: string): void => {
+    if (grades.length === 0) return;
+    const names = grades.map(({submission}) => submission);
+    context.tell(`moodle.csv: ${count}left out, because ${why}: ${listed(names)}`, {
+      ...summarizeCells(names.map(submission => ({submission, labs: ALL_LABS})), 'no-row'),
+      file: 'moodle.csv', confirmsAs, details: [`moodle.csv leaves them out, because ${why}`], remedy,
+    });
+  };
+  const noKey = 'no email and no ID number is known';
+  tell(unknown, 'no e-mail', `${counted(unknown.length, 'submission')} `, noKey);
+  tell(lost, 'left out of moodle.csv', '', `submissions of which ${noKey} may be theirs`);
 }
 
 export function lacksColumn(all: readonly Grade[], lab: number): boolean {
@@ -102,16 +105,18 @@ function matchAnyOf(students: readonly Student[]): (student: Student) => boolean
 /** A student who has left the class may still need her marks, so they are named and not cleared. */
 function rememberRows(
   {imported, rows}: {readonly imported: readonly Student[]; readonly rows: readonly Row[]},
-  grades: readonly Grade[], {memory, tell}: ReportContext,
+  grades: readonly Grade[], {memory, tell, unreached = []}: ReportContext,
 ): void {
   for (const row of rows) memory?.noteImported(row);
-  const isInClass = matchAnyOf(grades.flatMap(membersOf).filter(isKnown));
-  const left = imported.filter(student => !isInClass(student)).map(({email, id}) =>
-    ({shown: `any uploaded mark of ${email ?? id}`, facts: [email ?? id], labs: ALL_LABS}));
+  const isInClass = matchAnyOf([...grades, ...unreached].flatMap(membersOf).filter(isKnown));
+  const left = imported.filter(student => !isInClass(student)).map(({email, id}) => email ?? id!);
   if (left.length === 0) return;
-  tell(`moodle.csv: ${LEAVES_MARKS}: ${listed(left.map(({shown}) => shown))}`, {
-    ...summarizeSubjects(left, 'marks-stay'), file: 'moodle.csv', confirmsAs: 'marks stay', isHarmless: true,
-    remedy: 'They are no longer in the class. If their marks should go, clear them in Moodle',
+  const marks = listed(left.map(name => `any uploaded mark of ${name}`));
+  tell(`moodle.csv: ${LEAVES_MARKS}: ${marks}`, {
+    ...summarizeCells(left.map(name => ({name, facts: [name], labs: ALL_LABS})), 'marks-stay'),
+    file: 'moodle.csv', confirmsAs: 'marks stay', isHarmless: true,
+    details: ['They are no longer in the class, so moodle.csv leaves their marks in Moodle'],
+    remedy: 'If their marks should go, clear them in Moodle',
   });
 }
 
@@ -158,25 +163,7 @@ function importTable(
     warn('"-" marks points that are not there. Importing it deletes the grade that Moodle has: ' +
       `see ${listed(lacking.map(partInWords))}`);
   }
-  const tooHigh = parts.flatMap(part => {
-    const pointsMost = mostOf(graded, part);
-    // A lab in which nobody is graded has no known maximum.
-    return rows.filter(({grade}) => pointsMost > 0 && (surePoints(grade, part) ?? 0) > pointsMost)
-      .map(({grade}) => {
-        const {submission} = grade;
-        const points = `${surePoints(grade, part)} of ${pointsMost}`;
-        const shown = `${points} in ${partInWords(part)} of ${submission}`;
-        const facts = [part.lab ?? part.extra ?? part.column, surePoints(grade, part), pointsMost];
-        return {shown, submission, ...labsOfPart(part), facts};
-      });
-  });
-  if (tooHigh.length > 0) {
-    const names = listed(tooHigh.map(({shown}) => shown));
-    const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
-      'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
-      names;
-    warn(text, {...summarizeSubjects(tooHigh, 'above-maximum'), file: 'moodle.csv', confirmsAs: 'too high'});
-  }
+  warnOfExcess({rows, parts}, graded, warn);
   for (const part of parts) memory?.noteColumn(keyOfPart(part));
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
@@ -186,6 +173,34 @@ function importTable(
         .map(decision => (decision.kind === 'points' ? decision.points : '-')),
     ]),
   ]);
+}
+
+function warnOfExcess(
+  {rows, parts}: {readonly rows: readonly Row[]; readonly parts: readonly TitledPart[]},
+  graded: readonly Grade[], warn: ReportContext['tell'],
+): void {
+  const cells = parts.flatMap(part => {
+    const pointsMost = mostOf(graded, part);
+    // A lab in which nobody is graded has no known maximum.
+    return rows.filter(({grade}) => pointsMost > 0 && (surePoints(grade, part) ?? 0) > pointsMost)
+      .map(({grade}) => {
+        const {submission} = grade;
+        const points = surePoints(grade, part);
+        const detail = `${points} of ${pointsMost} in ${partInWords(part)}`;
+        const facts = [part.lab ?? part.extra ?? part.column, points, pointsMost];
+        return {submission, detail, labs: labsOfPart(part), facts};
+      });
+  });
+  if (cells.length === 0) return;
+  const cause = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
+    'unless your site allows unlimited grades';
+  const names = listed(cells.map(({detail, submission}) => `${detail} of ${submission}`));
+  // A total that is too high only follows from its labs, if one of those is.
+  const ofLabs = cells.map(({labs}) => labs).filter(labs => namedLabs(labs).length > 0);
+  warn(`${cause}. Lower these, or raise the maximum in Moodle: ${names}`, {
+    ...summarizeCells(cells, 'above-maximum'), ...ofLabs.length > 0 && {labs: joinLabs(ofLabs)},
+    file: 'moodle.csv', confirmsAs: 'too high', details: [`moodle.csv: ${cause}`],
+  });
 }
 
 interface Row {

@@ -7,20 +7,20 @@
 import type {Table} from '../../inputs/lists/table';
 import {saysReopened} from '../../journal/worksheets';
 import {oneLine} from '../../model/plain-text';
-import {HOW_TO_CONFIRM} from '../../points/confirmations';
 import type {Subject} from '../items/item';
-import {listShown, summarizeSubjects} from '../items/make';
+import {listShown} from '../items/make';
+import {labsOfPart, summarizeCells, unlessInCourse} from './file-items';
 import {readStatus} from './moodle-status';
 import {readSubmissionTimes} from './moodle-times';
 import type {GradePart, ReportContext} from './report-maker';
-import {labsOfPart, numberInCell} from './upload';
+import {numberInCell} from './upload';
 import type {Cell, Upload} from './upload';
 
 export const REOPENED_ROW = 'points for a reopened attempt';
 
 /** A grade in such a row goes to the new, empty attempt, and may make Moodle open another. */
 export class ReopenedRows {
-  private readonly items: Subject[] = [];
+  private readonly subjects: Subject[] = [];
   /** The time in a reopened row is that of the reopening, so it tells the attempts apart. */
   private readonly times: readonly string[];
 
@@ -34,25 +34,27 @@ export class ReopenedRows {
     if (!saysReopened(readStatus(table.cell(student.row, table.columnOf('Status'))))) return false;
     if (numberInCell(mark) === points) return true;
     const shown = `${points} for ${oneLine(student.shown)}`;
-    const item = {shown, submission: grade?.submission, ...labsOfPart(part)};
+    const detail = `${points} points`;
+    const subject = {shown, detail, submission: grade?.submission, labs: labsOfPart(part)};
     const doubt = {kind: REOPENED_ROW, facts: [points, this.times[student.row]]};
-    const open = context.unlessConfirmed?.(item, doubt) ?? [item];
-    this.items.push(...open);
+    const open = context.unlessConfirmed?.(subject, doubt) ?? [subject];
+    this.subjects.push(...open);
     return open.length > 0;
   }
 
   /** The list is never cut short, because Moodle may have reopened the whole class. */
-  raise(upload: Upload, again: string): void {
-    const {items} = this;
-    if (items.length === 0) return;
-    const how = this.context.course === undefined
-      ? 'enter them in Moodle' : `run ${HOW_TO_CONFIRM} with the codes of those to send, ${again}`;
-    upload.warn('leaves out these points, because a grade would use up a reopened attempt: ' +
-      listShown(items).join('; '), {
-      ...summarizeSubjects(items, 'cell-refused'),
+  raise(upload: Upload, {lab}: GradePart): void {
+    const {subjects} = this;
+    if (subjects.length === 0) return;
+    const how = unlessInCourse(this.context, 'enter them in Moodle') ??
+      `confirm those to send, and run: course report ${lab ?? 'LABS'} --moodle fresh.csv`;
+    const why = 'leaves out these points, because a grade would use up a reopened attempt';
+    upload.warn(`${why}: ${listShown(subjects).join('; ')}`, {
+      ...summarizeCells(subjects, 'cell-refused'),
       confirmsAs: REOPENED_ROW,
       // The file is right for everybody else, and the advice to upload counts these rows.
       isHarmless: true,
+      details: [`The worksheet ${why}`],
       remedy: 'If Moodle has these points already, or you expect new work, upload without them. ' +
         `Otherwise ${how}`,
     });
@@ -61,7 +63,9 @@ export class ReopenedRows {
 
 /** Under marking workflow, Moodle takes a grade but hides it until its state is "Released". */
 export function warnOfWorkflow(
-  upload: Upload, table: Table, filledRows: readonly number[], part: GradePart,
+  upload: Upload,
+  {table, filledRows, part}: {table: Table; filledRows: readonly number[]; part: GradePart},
+  context: ReportContext,
 ): void {
   const column = table.columnOf('Marking workflow state');
   const hidden = filledRows.filter(row => !/^released$/i.test(table.cell(row, column).trim()));
@@ -71,8 +75,8 @@ export function warnOfWorkflow(
     confirmsAs: 'marking workflow',
     kind: 'workflow',
     about: [],
-    remedy: 'After the upload, select the students, and change their marking state to "Released"',
-    isHarmless: true,
-    ...labsOfPart(part),
+    labs: labsOfPart(part),
+    remedy: unlessInCourse(context,
+      'After the upload, select the students, and change their marking state to "Released"'),
   });
 }

@@ -11,6 +11,7 @@ import type {Grade} from '../../model/grade';
 import {ClassRows} from '../anonymous-view';
 import type {Subject} from '../items/item';
 import {isUnmatched} from '../senders';
+import {labsOfPart, unlessInCourse} from './file-items';
 import {readGradebook} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, mostOf, tellDoubts, tellExcused, tellKept, tellUnmatched,
@@ -22,7 +23,7 @@ import {ReopenedRows, warnOfWorkflow} from './moodle-states';
 import {addGradingOffsets, GRADED_AT} from './moodle-times';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
-import {labsOfPart, numberInCell, staysDifferent, Upload} from './upload';
+import {numberInCell, staysDifferent, Upload} from './upload';
 import type {Cell} from './upload';
 
 /** Moodle refuses a worksheet without "Grade" or its time, even one that has no rows. */
@@ -34,6 +35,7 @@ const KEPT_TITLES = [
 const UPLOAD =
   {file: 'moodle-worksheet.csv', importer: {canExcuse: false, canClear: false}} as const;
 
+const AGAIN = 'and grade again with a fresh worksheet';
 const CANNOT_CLEAR = 'A worksheet cannot clear a grade. To keep one, adjust the points. ' +
   'Otherwise clear it in Moodle';
 
@@ -71,22 +73,21 @@ function filledIn(
     upload.decide({student, grade: matched.grades.get(student.row), column, part}));
   const reopened = new ReopenedRows(table, context);
   const {maximumByRow, ...refused} = fillCells(upload, table, cells, reopened);
-  const again = describeRefill(part, context);
-  raiseRefusals(upload, refused, again);
-  reopened.raise(upload, again);
-  upload.raiseDiffering(cells.filter(staysDifferent), `${CANNOT_CLEAR}, ${again}`);
+  raiseRefusals(upload, refused, context);
+  reopened.raise(upload, part);
+  upload.raiseDiffering(cells.filter(staysDifferent), `${CANNOT_CLEAR}, ${AGAIN}`);
   const hasScale = table.columnOf('Scale') >= 0;
   const pointsMost = mostOf(grades, part);
   const otherScale = new Set([...maximumByRow.values()]
     .filter(shown => shown !== '' && numberInCell(shown) !== pointsMost));
-  warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, again);
-  warnOfWorkflow(upload, table, [...maximumByRow.keys()], part);
+  warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, context);
+  warnOfWorkflow(upload, {table, filledRows: [...maximumByRow.keys()], part}, context);
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
   }
   tellKept(upload.listUntouched(matched), 'moodle-worksheet.csv', tell);
-  tellUnmatched(matched, 'moodle-worksheet.csv', tell);
+  tellUnmatched(matched, {file: UPLOAD.file, labs: labsOfPart(part)}, context);
   addGradingOffsets(table, context.policy);
   return upload.write(students, KEPT_TITLES);
 }
@@ -108,9 +109,9 @@ function fillCells(
   for (const cell of cells) {
     if (cell.decision.kind !== 'points') continue;
     const {student, decision: {points}} = cell;
-    const item = {submission: cell.grade?.submission, ...labsOfPart(cell.part)};
+    const subject = {submission: cell.grade?.submission, labs: labsOfPart(cell.part)};
     if (changeable >= 0 && /^no$/i.test(table.cell(student.row, changeable).trim())) {
-      locked.push(item);
+      locked.push(subject);
       continue;
     }
     if (reopened.withhold(cell, points)) continue;
@@ -120,7 +121,8 @@ function fillCells(
     upload.fill(cell, mark);
     maximumByRow.set(student.row, shown);
     if (points > numberInCell(shown)) {
-      skipped.push({...item, shown: `${mark} of ${student.shown}`, facts: [points, shown]});
+      const words = {shown: `${mark} of ${student.shown}`, detail: `${mark} of ${shown}`};
+      skipped.push({...subject, ...words, facts: [points, shown]});
     }
   }
   return {maximumByRow, locked, skipped};
@@ -137,24 +139,21 @@ export function listCandidates(
 }
 
 function raiseRefusals(
-  upload: Upload, {locked, skipped}: Pick<Filled, 'locked' | 'skipped'>, again: string,
+  upload: Upload, {locked, skipped}: Pick<Filled, 'locked' | 'skipped'>, context: ReportContext,
 ): void {
   upload.raise('Moodle lets nobody change the grade of', locked, {
     kind: 'cell-refused',
     confirmsAs: 'locked in Moodle',
-    remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
+    details: ['Moodle lets nobody change their grades, because these are locked or overridden'],
+    remedy: unlessInCourse(context,
+      `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${AGAIN}`),
   });
   upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
     kind: 'above-maximum',
     confirmsAs: 'skipped by Moodle',
-    remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
+    details: ['Moodle skips points above its maximum, so they get no grade from the worksheet'],
+    remedy: unlessInCourse(context, `Lower the points or raise the maximum in Moodle, ${AGAIN}`),
   });
-}
-
-function describeRefill({lab}: GradePart, {course}: ReportContext): string {
-  return course === undefined || lab === undefined
-    ? 'and grade again with a fresh worksheet'
-    : `and run course report ${lab} --moodle with a fresh worksheet`;
 }
 
 interface Scale {
@@ -166,13 +165,16 @@ interface Scale {
 }
 
 function warnOfScale(
-  upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale, again: string,
+  upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale, context: ReportContext,
 ): void {
-  const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${again}`;
   const gist = {
-    kind: 'other-scale', confirmsAs: 'scale in Moodle', about: [], remedy, ...labsOfPart(part),
+    kind: 'other-scale', confirmsAs: 'scale in Moodle', about: [], labs: labsOfPart(part),
+    remedy: unlessInCourse(context, `Set the assignment to ${pointsMost} points in Moodle, ${AGAIN}`),
   } as const;
-  if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
+  if (hasScale) {
+    upload.warn(`Moodle skips all points, because it uses a scale in place of ${pointsMost} points`,
+      gist);
+  }
   for (const shown of otherScale) {
     upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`,
       {...gist, facts: [shown, pointsMost]});

@@ -9,12 +9,10 @@
  */
 import type {Table} from '../../inputs/lists/table';
 import type {Grade} from '../../model/grade';
-import {ALL_LABS} from '../items/item';
 import type {FileItem, Subject, UploadFile} from '../items/item';
-import type {ItemKind} from '../items/kinds';
-import {summarizeSubjects} from '../items/make';
 import {decideCell, waitsInCell} from './cells';
 import type {Decision, Importer, KnownCell} from './cells';
+import {labsOfPart, summarizeCells, unlessInCourse} from './file-items';
 import {listed} from './match-students';
 import type {Matched, StudentRow} from './match-students';
 import type {GradePart, MarkOwner, ReportContext} from './report-maker';
@@ -31,15 +29,7 @@ export function numberInCell(text: string): number {
   return text === '' ? NaN : Number(text.replace(',', '.'));
 }
 
-export function labsOfPart({lab}: GradePart): Pick<FileItem, 'labs'> {
-  return {labs: lab === undefined ? ALL_LABS : [lab]};
-}
-
-interface Raised {
-  readonly confirmsAs: string;
-  readonly kind: ItemKind;
-  readonly remedy: string;
-}
+type Raised = Pick<FileItem, 'kind' | 'confirmsAs' | 'details' | 'remedy'>;
 
 /** A student's cell, and what the upload does to it. */
 export interface Cell {
@@ -60,10 +50,20 @@ interface UploadForm {
   readonly gradedAtColumn?: number;
 }
 
-export function toItem({student, grade, part, mark, decision}: Cell, shown: string): Subject {
+/** A row that belongs to none of the kit's students goes by the platform's name. */
+export function toSubject(
+  {student, grade, part, mark, decision}: Cell, words: Pick<Subject, 'shown' | 'detail'>,
+): Subject {
   const points = decision.kind === 'points' ? decision.points : undefined;
   const facts = [student.number, part.lab ?? part.extra ?? part.column, mark, points];
-  return {shown, submission: grade?.submission, ...labsOfPart(part), facts};
+  const who = grade === undefined ? {name: student.shown} : {submission: grade.submission};
+  return {...who, ...words, labs: labsOfPart(part), facts};
+}
+
+/** @param text is what the cell has, or what happens to it: '6 -> 4'. */
+export function describeCell(cell: Cell, text: string): Subject {
+  const detail = `${text} in ${partInWords(cell.part)}`;
+  return toSubject(cell, {detail, shown: `${detail} of ${cell.student.shown}`});
 }
 
 export class Upload {
@@ -93,9 +93,7 @@ export class Upload {
   /** @param replaced gets a replaced mark in place of the upload's own list, to explain it. */
   fill(cell: Cell, text: string, replaced = this.replaced): void {
     const {student, column, part, mark} = cell;
-    if (hasOtherMark(cell)) {
-      replaced.push(toItem(cell, `${mark} -> ${text} in ${partInWords(part)} of ${student.shown}`));
-    }
+    if (hasOtherMark(cell)) replaced.push(describeCell(cell, `${mark} -> ${text}`));
     const owner = findOwner(cell);
     if (text !== '' && owner !== undefined) {
       this.context.memory?.noteMark(this.keyOfMark(cell, text), owner);
@@ -113,12 +111,15 @@ export class Upload {
   }
 
   /** Names the cells of one column that will differ from totals.csv after the upload. */
-  raiseDiffering(cells: readonly Cell[], remedy: string): void {
+  raiseDiffering(cells: readonly Cell[], advice: string): void {
     const isForgotten = ({grade, student}: Cell): boolean =>
       grade === undefined && this.context.memory?.isForgotten(student.student) === true;
-    const items = cells.filter(cell => !isForgotten(cell)).map(cell => toItem(cell,
-      `${cell.mark || 'any uploaded mark'} in ${partInWords(cell.part)} of ${cell.student.shown}`));
-    this.raise(LEAVES_MARKS, items, {kind: 'marks-stay', confirmsAs: 'marks stay', remedy});
+    const subjects = cells.filter(cell => !isForgotten(cell))
+      .map(cell => describeCell(cell, cell.mark || 'any uploaded mark'));
+    this.raise(LEAVES_MARKS, subjects, {
+      kind: 'marks-stay', confirmsAs: 'marks stay', details: [`${this.form.file} ${LEAVES_MARKS}`],
+      remedy: unlessInCourse(this.context, advice),
+    });
   }
 
   warn(line: string, gist?: Omit<FileItem, 'file'>): void {
@@ -126,15 +127,15 @@ export class Upload {
     (this.context.warn ?? this.context.tell)(`${file}: ${line}`, gist && {...gist, file});
   }
 
-  warnOf(what: string, items: readonly string[]): void {
-    if (items.length > 0) this.warn(`${what}: ${listed(items)}`);
+  warnOf(what: string, names: readonly string[]): void {
+    if (names.length > 0) this.warn(`${what}: ${listed(names)}`);
   }
 
   /** Warns of something that staff should settle. */
-  raise(what: string, items: readonly Subject[], {kind, ...rest}: Raised): void {
-    if (items.length === 0) return;
-    const names = items.map(({shown, submission = ''}) => shown ?? submission);
-    this.warn(`${what}: ${listed(names)}`, {...summarizeSubjects(items, kind), ...rest});
+  raise(what: string, subjects: readonly Subject[], {kind, ...rest}: Raised): void {
+    if (subjects.length === 0) return;
+    const names = subjects.map(({shown, submission = ''}) => shown ?? submission);
+    this.warn(`${what}: ${listed(names)}`, {...summarizeCells(subjects, kind), ...rest});
   }
 
   /** @param titles of the columns that the platform needs in order to place a row. */
@@ -147,7 +148,8 @@ export class Upload {
       'before you upload', this.replaced, {
       kind: 'foreign-mark',
       confirmsAs: 'replaced marks',
-      remedy: 'Otherwise upload, and export the gradebook again',
+      details: [`${this.form.file} replaces marks that somebody else may have set`],
+      remedy: unlessInCourse(this.context, 'To keep a mark, adjust the points before you upload'),
     });
     this.warnOf('has no points for these, and repeats the export in their cells. If ' +
       'somebody has marked them since, get those marks before you upload',

@@ -44,6 +44,8 @@ export interface Item {
   readonly confirmsAs?: string;
   /** Such a confirmation ends when these change, or the item's labs or students do. */
   readonly facts?: readonly unknown[];
+  /** Such a confirmation names no lab, as in the kits that could not tell the item's labs. */
+  readonly isConfirmedWithoutLabs?: true;
   /** Staff can confirm the whole item with this code. */
   readonly code?: string;
   /** `course confirm` records these for that code. */

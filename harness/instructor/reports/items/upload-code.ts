@@ -13,7 +13,7 @@ import {findTeam} from './make';
 /** Returns undefined once staff have confirmed the item. */
 export function findUploadCode(item: Item, grades: ClassGrades): Confirmable | undefined {
   const {confirmsAs: kind = 'upload', facts = []} = item;
-  const labs = namedLabs(item.labs);
+  const labs = item.isConfirmedWithoutLabs === true ? [] : namedLabs(item.labs);
   const team = listSubmissions(item).flatMap(submission => findTeam({submission, labs}, grades));
   return findOpen({kind, people: [...new Set(team)], lab: labs[0], facts: [labs, facts]}, grades);
 }
