@@ -82,8 +82,8 @@ class WorksheetCheck {
     if (commonestDates.length < 2) return [];
     const dates = commonestDates.map(date => momentInWords(date));
     return this.confirmable({
-      text: `For lab ${this.lab} in Moodle, several due dates are equally common, so none of them ` +
-        `counts as an extension: ${dates.join('; ')}`,
+      text: `For lab ${this.lab} in Moodle, several due dates are equally common, so none of ` +
+        `them counts as an extension: ${dates.join('; ')}`,
       remedy: this.unlessInCourse('If one of them is an extension, give it in the policy'),
       kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['tie', commonestDates]});
@@ -186,8 +186,8 @@ class WorksheetCheck {
     const later = this.newest.labs.find(lab => dueMs(lab) > dueMs(this.lab));
     if (later === undefined) return [];
     return this.list({
-      what: `Labs ${this.lab} and ${later} were graded from one assignment, but have different due ` +
-        `dates. These students' extensions also count in lab ${this.lab}`,
+      what: `Labs ${this.lab} and ${later} were graded from one assignment, but have different ` +
+        `due dates. These students' extensions also count in lab ${this.lab}`,
       kind: 'lateness-differs',
       confirmsAs: 'extension of another lab',
       remedy: `Grade lab ${this.lab} by itself, from its own assignment`,
@@ -227,7 +227,8 @@ class WorksheetCheck {
     return UNNUMBERED.test(counting?.submission ?? '');
   }
 
-  private list({kind, confirmsAs, what, remedy, rows, isListed, describe}: Listing): readonly Item[] {
+  private list(listing: Listing): readonly Item[] {
+    const {kind, confirmsAs, what, remedy, rows, isListed, describe} = listing;
     const listed = isListed === undefined ? rows : rows.filter(isListed);
     // Without a course, partners share one grade.
     const subjects = [...Map.groupBy(listed, ({grade}) => grade)].map(([{submission}, [row]]) => {

@@ -37,7 +37,8 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
       .flatMap(({submittedAt}) => submittedAt ?? []).filter(time => Date.parse(time) > seenMs);
     if (times.length === 0) return [];
     const detail = `handed in ${momentInWords(times[0]!)}`;
-    return [withTeam({submission: grade.submission, detail, labs: [lab], facts: times}, classGrades)];
+    const {submission} = grade;
+    return [withTeam({submission, detail, labs: [lab], facts: times}, classGrades)];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
   const remedy = isFetched(acts, lab) ? `To fetch these submissions, run: course grade ${lab}`

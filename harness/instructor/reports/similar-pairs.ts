@@ -132,8 +132,8 @@ export function findPairItems(pairs: readonly StandingPair[]): readonly Item[] {
     const text = `${headline} in ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, which ` +
       `is a lead and no proof (see report/${SIMILAR_PAGE}): ${nameList(listShown(subjects))}`;
     const codedItems = own.flatMap(({open}) => (open ? {...open, submission: undefined} : []));
-    const remedy = codedItems.length > 0
-      ? undefined : 'Read the code. To dismiss a harmless pair, delete the file that the page names';
+    const remedy = codedItems.length > 0 ? undefined
+      : 'Read the code. To dismiss a harmless pair, delete the file that the page names';
     const details = [`${headline}, which is a lead and no proof`];
     return {
       kind: 'similar', labs, about: subjects, text, details, remedy, codedItems, page: SIMILAR_PAGE,

@@ -64,7 +64,8 @@ function raiseSkipped(
     const subjects = skipped.map(cell => toSubject(cell, {shown: cell.student.shown}));
     upload.raise(why, subjects, {
       kind: 'cell-refused', confirmsAs: 'not assigned in Canvas', details: [`${why} them`],
-      remedy: unlessInCourse(context, 'Assign it to them in Canvas, and export the gradebook again'),
+      remedy: unlessInCourse(context,
+        'Assign it to them in Canvas, and export the gradebook again'),
     });
   } else if (skipped.length > 0) {
     const labs = labsOfPart(column);

@@ -68,7 +68,8 @@ function toItems({what, subjects, kind, remedy}: Doubt): readonly Item[] {
   if (subjects.length === 0) return [];
   const names = listed([...new Set(subjects.map(({shown}) => shown!))]);
   const cause = `canvas.csv: ${what}`;
-  return [{text: `${cause}: ${names}`, details: [cause], remedy, ...summarizeCells(subjects, kind)}];
+  const text = `${cause}: ${names}`;
+  return [{text, details: [cause], remedy, ...summarizeCells(subjects, kind)}];
 }
 
 /** Students hand nothing in to the assignments for an exam or for the total of a term. */

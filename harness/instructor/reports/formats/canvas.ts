@@ -144,7 +144,8 @@ function describeScale(
   if (isPartial) return undefined;
   return {
     kind: 'other-scale', confirmsAs: 'maximum in Canvas', ...aboutColumn(column),
-    remedy: unlessInCourse(context, 'Correct the maximum in Canvas, and export the gradebook again'),
+    remedy: unlessInCourse(context,
+      'Correct the maximum in Canvas, and export the gradebook again'),
   };
 }
 

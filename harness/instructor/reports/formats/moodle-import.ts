@@ -85,7 +85,8 @@ function tellLeftOut(
     const names = grades.map(({submission}) => submission);
     context.tell(`moodle.csv: ${count}left out, because ${why}: ${listed(names)}`, {
       ...summarizeCells(names.map(submission => ({submission, labs: ALL_LABS})), 'no-row'),
-      file: 'moodle.csv', confirmsAs, details: [`moodle.csv leaves them out, because ${why}`], remedy,
+      file: 'moodle.csv', confirmsAs, remedy,
+      details: [`moodle.csv leaves them out, because ${why}`],
     });
   };
   const noKey = 'no email and no ID number is known';

@@ -169,7 +169,8 @@ function warnOfScale(
 ): void {
   const gist = {
     kind: 'other-scale', confirmsAs: 'scale in Moodle', about: [], labs: labsOfPart(part),
-    remedy: unlessInCourse(context, `Set the assignment to ${pointsMost} points in Moodle, ${AGAIN}`),
+    remedy: unlessInCourse(context,
+      `Set the assignment to ${pointsMost} points in Moodle, ${AGAIN}`),
   } as const;
   if (hasScale) {
     upload.warn(`Moodle skips all points, because it uses a scale in place of ${pointsMost} points`,

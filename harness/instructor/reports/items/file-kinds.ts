@@ -64,9 +64,9 @@ export const FILE_KINDS = {
     headline: 'the platform may disagree about who is late',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The kit charges lateness by the course\'s dates, and Moodle or Canvas has other ' +
-      'dates for these students, or may have. The usual cause is an extension that only one ' +
-      'side knows. A wrong due date or time zone would affect others too, so the whole lab waits.',
+    explanation: 'The kit charges lateness by the course\'s dates, and Moodle or Canvas may ' +
+      'have other dates for these students. The usual cause is an extension that only one side ' +
+      'knows. A wrong due date or time zone would affect others too, so the whole lab waits.',
     choices: [
       'If a student has an extension, run: course extend STUDENT {lab} DATE',
       'If the lab\'s due date is wrong, correct it in course.json, and run: course report',
