@@ -24,14 +24,13 @@ import {removeNow} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
 import {naming} from '../people/name-list';
 import {ALL_LABS} from '../reports/items/item';
-import {withJoinedLabs} from '../reports/items/changed-students';
+import {completeItems} from '../reports/items/flag-items';
 import type {Item} from '../reports/items/item';
 import {joinedItem} from '../reports/items/make';
 import {describeItem} from '../reports/items/wording';
 import {canvasGradebook, chooseColumns, findColumnItems} from './course-columns';
 import {courseItems} from './course-items';
 import {findUploadItems} from './gradebook-items';
-import {findFlagItems} from './flag-items';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
@@ -74,8 +73,7 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
 
 /** Lists all that `course status` and the class page have, and that the last line counts. */
 export function findAllItems(course: CourseFolder, grades: ClassGrades): readonly Item[] {
-  const items = [...reportedCourse(course).findItems(grades), ...findFlagItems(grades)];
-  return withJoinedLabs(items, grades);
+  return completeItems(reportedCourse(course).findItems(grades), grades);
 }
 
 function findGradebookItems(

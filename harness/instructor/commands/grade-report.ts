@@ -23,7 +23,7 @@ import type {Grade} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {hasOpenSeeds} from '../model/policy';
 import {waitsForSandbox} from '../model/sandbox-identity';
-import {findFlagItems} from './flag-items';
+import {findFlagItems} from '../reports/items/flag-items';
 import {findUploadItems} from './gradebook-items';
 import {findCommonItems, findResultItems, findUngraded} from './result-items';
 import {adviseWithoutCourse} from './upload-advice';

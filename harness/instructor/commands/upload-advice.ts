@@ -1,13 +1,15 @@
 /**
- * Words the end of a command: what to upload, or how many matters stand in the way.
+ * Words the end of a command: what to upload, or which items stand in the way.
  *
- * Promises: it advises an upload only if no matter can change a grade in those files.
+ * Promises: it advises an upload only if no item can change a grade in those files.
  * Read next: upload-files.ts, which chooses the files; result-items.ts.
  */
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import type {Item} from '../reports/items/item';
 import {countDoubts, listDoubts} from '../reports/items/withholding';
 import type {UploadFiles} from './upload-files';
+
+const KINDS_SHOWN = 3;
 
 export function saysUpload(items: readonly Item[], upload: UploadFiles | undefined): boolean {
   if (upload === undefined || upload.instead !== undefined) return false;
@@ -18,13 +20,19 @@ export function adviseInCourse(
   items: readonly Item[], upload: UploadFiles | undefined, outShown: string,
 ): string {
   const doubts = listDoubts(items, upload);
-  const check = `${countDoubts(doubts)}. Check course status`;
+  const check = `${countDoubts(doubts)} (${nameKinds(doubts)}). Check course status`;
   if (upload !== undefined && upload.instead === undefined) {
     const verb = saysUpload(items, upload) ? 'Upload' : `${check} before you upload`;
     return `${verb} ${upload.shown}`;
   }
   const next = upload?.instead ?? `See ${outShown}/${TOTALS_FILE}`;
   return doubts.length === 0 ? next : `${check}. ${next}`;
+}
+
+function nameKinds(items: readonly Item[]): string {
+  const kinds = [...new Set(items.map(({kind}) => kind))];
+  const more = kinds.length - KINDS_SHOWN;
+  return kinds.slice(0, KINDS_SHOWN).join(', ') + (more > 0 ? ' and others' : '');
 }
 
 /** @param file is the gradebook, if `isGradebook` is true, and otherwise the table of totals. */

@@ -104,19 +104,27 @@ export function flagsForStaff(
     ({...subject, detail: reworded.find(({flag}) => flag === subject.flag)?.detail ?? ''}));
 }
 
-/** A text that tells of an anonymous submission may quote it, unless it only lists the name. */
+/** Words about an anonymous submission may quote it, unless they only list its name. */
 export function itemForStaff(item: Item, grades: readonly Grade[]): Item {
   if (item.quotesNobody === true) return item;
-  const {text, about} = item;
-  const list = nameList([...new Set(about.flatMap(({submission, other}) =>
-    (other === undefined ? submission ?? [] : `${submission} and ${other}`)))]);
-  const rest = text.replace(`: ${list}`, ' ');
-  const moodleNames = grades.filter(isAnonymous)
-    .flatMap(({submission}) => platformNameIn(submission)?.name ?? []);
+  const anonymous = new Set(grades.filter(isAnonymous).map(({submission}) => submission));
+  const moodleNames = [...anonymous].flatMap(submission => platformNameIn(submission)?.name ?? []);
   // A file of a download begins with the submission's name.
-  const mayQuote = moodleNames.some(name => rest.includes(`${name}_`)) ||
-    rest.split(WORD_BREAK).some(word => PSEUDONYM.test(word) || word.startsWith('anon_'));
-  return mayQuote ? {...item, text: HIDDEN_DETAILS, details: [HIDDEN_DETAILS]} : item;
+  const mayQuote = (words = ''): boolean => moodleNames.some(name => words.includes(`${name}_`)) ||
+    words.split(WORD_BREAK).some(word => PSEUDONYM.test(word) || word.startsWith('anon_'));
+  const list = nameList([...new Set(item.about.flatMap(({submission, other}) =>
+    (other === undefined ? submission ?? [] : `${submission} and ${other}`)))]);
+  const hide = (words: string): string =>
+    (mayQuote(words.replace(`: ${list}`, ' ')) ? HIDDEN_DETAILS : words);
+  const about = item.about.flatMap(subject => {
+    const {submission, other, name, shown, detail, labs} = subject;
+    const isOwnWord = (words?: string): boolean => words !== submission && mayQuote(words);
+    if (!anonymous.has(submission ?? '') && ![name, shown, detail].some(isOwnWord)) return subject;
+    return submission === undefined ? [] : {submission, labs, ...definedFields({other})};
+  });
+  const details = item.details && [...new Set(item.details.map(hide))];
+  const remedy = mayQuote(item.remedy) ? undefined : item.remedy;
+  return {...item, text: hide(item.text), about, remedy, ...definedFields({details})};
 }
 
 export function pairForStaff(pair: StandingPair, grades: readonly Grade[]): StandingPair {

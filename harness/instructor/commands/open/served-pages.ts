@@ -17,7 +17,7 @@ import {withServedScript} from '../../reports/html/page';
 import {similarPage} from '../../reports/html/similar-page';
 import {listUsedItems} from '../../reports/rubric-use';
 import {listStandingPairs, SIMILAR_PAGE} from '../../reports/similar-pairs';
-import {reportedCourse} from '../course-reports';
+import {findAllItems, reportedCourse} from '../course-reports';
 import type {CourseState} from './live-course';
 
 export type DrawPage = (name: string) => string | undefined;
@@ -35,7 +35,7 @@ export function servedPages(
     findFlags: (grade: Grade) => findOpenFlags(grade, grades),
     rubric: listUsedItems(grades), standingOf,
   };
-  const findItems = computedOnce(() => reported.findItems(grades));
+  const findItems = computedOnce(() => findAllItems(course, grades));
   const draw = pagesOnDemand(grades.grades, context, findItems);
   return name => {
     if (name === `report/${SIMILAR_PAGE}`) {

@@ -12,8 +12,9 @@ import {DEFAULT_POLICY, worthOf} from '../../model/policy';
 import type {Policy} from '../../model/policy';
 import {listTutorGroupsOf} from '../../people/listed-sections';
 import type {StaffGrade} from '../anonymous-grade';
-import {ClassRows, flagsForStaff, itemForStaff} from '../anonymous-view';
+import {ClassRows, flagsForStaff, gradeForStaff, itemForStaff} from '../anonymous-view';
 import type {ReportContext} from '../formats/report-maker';
+import {makeFlagItems} from '../items/flag-items';
 import type {Item} from '../items/item';
 import type {Progress} from './class/progress-part';
 import {fileNamesOf} from './file-names';
@@ -61,8 +62,6 @@ export interface ClassView {
   readonly rows: ClassRows;
   /** Labs that anybody was graded or refused in, in order. */
   readonly labs: readonly ViewedLab[];
-  /** A flag that all have says something about the run, not about a submission. */
-  readonly common: readonly FlaggedSubject[];
   /** Lists the tutor groups of a grade's students. */
   readonly sectionsOf: (grade: Grade) => readonly string[];
 }
@@ -71,7 +70,7 @@ export function viewOf(
   grades: readonly Grade[],
   context: Pick<ReportContext, 'kit'> & Partial<ReportContext>,
 ): ClassView {
-  const {kit, policy, course, items = [], latestLabs = [], unreached = []} = context;
+  const {kit, policy, course, items, latestLabs = [], unreached = []} = context;
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const rows = new ClassRows([...grades, ...unreached]);
   const distinctions = distinguishNamesakes([...grades, ...unreached]);
@@ -81,12 +80,12 @@ export function viewOf(
   const isWeak = run.length > 1 && run.every(({sandbox}) => !sandbox.isSecure);
   const labs = new Map([...refusedLabs(grades, policy), ...grades.flatMap(grade => grade.labs)]
     .map(lab => [lab.lab, lab] as const));
-  const common = isWeak ? flagsOf(run[0]!).filter(({flag}) => flag === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
   const sectionsOf = (grade: Grade): readonly string[] => listShownSections(grade, policy);
   const entries = grades.flatMap((whole, position) => {
     if (!rows.hasAnyRow(whole, [...labs.keys()])) return [];
     const grade = rows.show(whole);
+    // A flag that all have says something about the run, so it marks no row.
     const own = flags[position]!.filter(({flag}) => !isWeak || flag !== 'sandbox');
     const {constantTeam = studentsOf(grade), title = grade.submission} =
       context.standingOf?.(whole) ?? {};
@@ -99,14 +98,24 @@ export function viewOf(
   });
   return {
     courseName: course?.name, kit, entries, rows, rubric: context.rubric,
-    items: items.map(item => itemForStaff(item, grades)),
+    items: items?.map(item => itemForStaff(item, grades)) ?? listOwnItems(grades, flags),
     latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
       const due = policy?.labs[lab.lab]?.due;
       return due === undefined ? lab : {...lab, due};
     }),
-    common, sectionsOf,
+    sectionsOf,
   };
+}
+
+/** A page without a journal, such as that of a run under way, knows only the grades' flags. */
+function listOwnItems(
+  grades: readonly Grade[], flags: readonly (readonly FlaggedSubject[])[],
+): readonly Item[] {
+  return makeFlagItems(grades.flatMap((grade, position) => {
+    const own = flags[position]!.map(subject => ({...subject, submission: grade.submission}));
+    return own.length === 0 ? [] : flagsForStaff(own, gradeForStaff(grade));
+  }));
 }
 
 function listShownSections(grade: Grade, policy: Policy = DEFAULT_POLICY): readonly string[] {

@@ -1,7 +1,7 @@
 /**
  * Finds the faults of one student's work that staff must look at before anybody sees its score.
  *
- * Read next: commands/flag-items.ts, which makes items of them; class/row-notes.ts.
+ * Read next: ../items/flag-items.ts, which makes items of them; class/row-notes.ts.
  */
 import {checksumOf} from '../../../submission/checksum';
 import type {Grade, LabGrade} from '../../model/grade';

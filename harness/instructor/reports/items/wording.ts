@@ -34,8 +34,11 @@ export function headlineOf(item: Topic): string {
 export function findNextCommand(item: Item): string {
   const {next} = ITEM_KINDS[item.kind];
   const lacksLab = next.includes('{lab}') && namedLabs(item.labs).length !== 1;
-  if (next !== EXPLAIN && !lacksLab) return fillRow(next, item);
-  return EXPLAIN.replace('{kind}', item.code ?? item.kind);
+  return next === EXPLAIN || lacksLab ? findExplainCommand(item) : fillRow(next, item);
+}
+
+export function findExplainCommand({code, kind}: Item): string {
+  return EXPLAIN.replace('{kind}', code ?? kind);
 }
 
 /** Returns the sentences about the cause in this course. */

@@ -57,6 +57,7 @@ const BOXES = `
 .box.settled { background: var(--faint); }
 .box h2, .answers .box h2 { margin: 0 0 2px; color: inherit; font-size: 15px; letter-spacing: 0;
   text-transform: none; }
+.box h3 { margin: 8px 0 2px; font-size: 14px; }
 .box summary { padding: 1px 0; }
 .box :is(p, ul) { margin: 4px 0; font-size: 14px; }
 .box ul { padding-left: 18px; }

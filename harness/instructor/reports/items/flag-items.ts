@@ -2,16 +2,17 @@
  * Turns the flags of single submissions into items, one for each fault and its labs.
  *
  * Promises: no item quotes an anonymous submission, so the class page may show all of it.
- * Read next: reports/html/flags.ts.
+ * Read next: ../html/flags.ts.
  */
-import {oneLine} from '../model/plain-text';
-import type {ClassGrades} from '../points/class-grades';
-import {flagsForStaff, gradeForStaff} from '../reports/anonymous-view';
-import {findOpenFlags, flagTitle} from '../reports/html/flags';
-import type {FlagKind} from '../reports/html/flags';
-import type {Item} from '../reports/items/item';
-import type {ItemKind} from '../reports/items/kinds';
-import {listingItem, withTeam} from '../reports/items/make';
+import {oneLine} from '../../model/plain-text';
+import type {ClassGrades} from '../../points/class-grades';
+import {flagsForStaff, gradeForStaff} from '../anonymous-view';
+import {findOpenFlags, flagTitle} from '../html/flags';
+import type {FlaggedSubject, FlagKind} from '../html/flags';
+import {withJoinedLabs} from './changed-students';
+import type {Item} from './item';
+import type {ItemKind} from './kinds';
+import {listingItem, withTeam} from './make';
 
 interface Fault {
   readonly kind: ItemKind;
@@ -48,16 +49,26 @@ const FAULTS: Readonly<Record<FlagKind, Fault>> = {
   sandbox: {kind: 'weak-sandbox', cause: 'These submissions ran in a weak sandbox'},
 };
 
+/** Returns all that lists show: these items and those of the flags, with their joined labs. */
+export function completeItems(items: readonly Item[], grades: ClassGrades): readonly Item[] {
+  return withJoinedLabs([...items, ...findFlagItems(grades)], grades);
+}
+
 export function findFlagItems(grades: ClassGrades): readonly Item[] {
   const flagged = grades.grades.flatMap(grade => {
     const open = findOpenFlags(grade, grades);
     return open.length === 0 ? [] : flagsForStaff(open, gradeForStaff(grade));
   });
+  return makeFlagItems(flagged.map(subject => withTeam(subject, grades)));
+}
+
+/** @param flagged have passed through the anonymous view. */
+export function makeFlagItems(flagged: readonly FlaggedSubject[]): readonly Item[] {
   const alike = Map.groupBy(flagged, subject => `${flagTitle(subject)} ${String(subject.labs)}`);
   return [...alike.values()].flatMap(own => {
     const {kind, topic, cause, remedy} = FAULTS[own[0]!.flag];
     const subjects = own.map(({flag: _flag, place: _place, detail, ...subject}) =>
-      withTeam({...subject, detail: oneLine(detail, REASON_WIDTH)}, grades));
+      ({...subject, detail: oneLine(detail, REASON_WIDTH)}));
     const {place} = own[0]!;
     const what = place === undefined ? cause : `${cause} in ${place}`;
     return listingItem(what, subjects, kind, remedy).map(item => ({...item, ...topic && {topic}}));
