@@ -24,6 +24,7 @@ describe('a file with a near name', () => {
 
   it('needs a look on the page of the class only if several may be meant', () => {
     const text = textIn('report/index.html');
-    expect(text).to.include(`which file counts ben : ${UNCLEAR}`).and.not.include(RENAMED);
+    expect(text).to.include('unclear which file counts').and.include(`ben : ${UNCLEAR}`)
+      .and.not.include(RENAMED);
   });
 });

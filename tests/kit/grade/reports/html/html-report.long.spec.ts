@@ -87,7 +87,7 @@ describe('the page of the class', () => {
       'Lab 4: 15 of 30 students passed every test The 2 mistakes below affect 9 students',
       'Students: 29 graded, 1 refused',
       'What went wrong 8 students The leader commits an entry from an earlier term',
-      'Before you upload 1 submission was refused Oscar Outside',
+      'Before you upload .*[Nn]ot judged: refused .* Oscar Outside',
       'All submissions',
     ].join('.*')));
   });
@@ -95,8 +95,8 @@ describe('the page of the class', () => {
   it('has the figures of the term below the table of all labs', () => {
     expect(text)
       .to.match(/All submissions .*How each lab went .*Over the semester .*How it was graded/);
-    expect(text).to.include('1 submission met an error of the grader Trent Trusted')
-      .and.include('1 submission passed, but was not confirmed Mallory Malicious');
+    expect(text).to.include('met an error of the grader. Trent Trusted')
+      .and.match(/a pass was not confirmed [^.]*\. Mallory Malicious/);
   });
 
   it('tells each bar in words, too', () => {
@@ -144,8 +144,8 @@ describe('the page of the class', () => {
     const sandbox = {tier: 4, name: 'none', isSecure: false} as const;
     const weak = grades.slice(0, 3).map(grade => ({...grade, sandbox}));
     const told = textOf(pagesOf(weak).get('report/index.html') ?? '');
-    expect(told.match(/weak sandbox/g)).to.have.length(1);
-    expect(told).to.include('All submissions ran in a weak sandbox');
+    expect(told.match(/not fully shut in/g)).to.have.length(1);
+    expect(told).to.match(/Notes, which withhold nothing .*raded in a weak sandbox \(3\)/);
   });
 
   it('says so if nothing needs a look', () => {
