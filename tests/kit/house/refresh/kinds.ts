@@ -22,6 +22,11 @@ export const KINDS = {
     ],
     specs: ['grade/engine/given-files.spec.ts', 'site/work/given-texts.long.spec.ts'],
   },
+  items: {
+    holds: 'docs/items.md, which explains the kinds of items in course status',
+    files: ['docs/items.md'],
+    specs: ['house/items-page.spec.ts'],
+  },
   builds: {
     holds: 'the builds of the reference that the grader recognises in a submission',
     files: ['harness/instructor/handout/pasted/shipped-builds.json'],
