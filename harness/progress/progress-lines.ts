@@ -72,7 +72,9 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
   notes.push(...describeStepGain(standing));
   if (standing.isCapped) notes.push('capped, because this code can lose data');
-  if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
+  // The verdicts that a loop has left behind are old, although the student has edited nothing.
+  const isLeftByLoop = standing.untested.skippedAfterLoop > 0 && standing.editedFiles.length === 0;
+  if (changedFiles.length > 0 && !isLeftByLoop && (hasSteps || state === 'done')) {
     notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
   }
   if (!hasSteps && postponedSteps.length > 0 && isLabOnShortWay(unit.lab.number)) {

@@ -55,7 +55,7 @@ export interface UnitRecord {
   /** The number of the unit's last run. */
   readonly order: RunNumber;
   readonly tests: readonly TestRecord[];
-  /** A run's files are kept as long as one of its verdicts is. */
+  /** A run's files are kept while it is the newest, or one of its verdicts is kept. */
   readonly filesByOrder: Readonly<Record<RunNumber, DigestsByFile>>;
   readonly hasTypeErrors?: boolean;
   /** These files had the type errors. Records of version 0.12.0 and before do not name them. */
@@ -98,7 +98,7 @@ export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecor
     };
   });
   const filesByRun = {...record?.filesByOrder, [runNumber]: run.files};
-  const keptRuns = new Set(tests.map(test => test.order));
+  const keptRuns = new Set([runNumber, ...tests.map(test => test.order)]);
   // A later unit's run repeats these tests, but not the type check.
   if (record?.hasTypeErrors === true) keptRuns.add(record.order);
   const keptFiles = Object.entries(filesByRun).filter(([key]) => keptRuns.has(Number(key)));

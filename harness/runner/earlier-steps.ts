@@ -4,6 +4,7 @@
  * Promises: the asked lab's steps run in full, and so does an earlier lab whose own file was
  * edited. Other labs run only their short tests. A test that is left out stays marked as changed.
  * A step that was never done runs only until a test shows that it is still open.
+ * An endless loop ends the tests of its unit. Later units still run, because they may not reach it.
  * Read next: step-code.ts, which decides what has changed; run-progress.ts.
  */
 import type {CurrentTest, Standing} from '../progress/standing';
@@ -12,7 +13,7 @@ import {output} from '../report/output';
 import {SHORT_EVENTS} from '../scenario/bounded-runs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {LoopGuard} from '../scenario/first-tries';
-import {endedInLoop} from '../scenario/loops';
+import {endedInLoop, waitedForLoop} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
@@ -23,6 +24,8 @@ import {listWorkFiles} from './step-code';
 
 /** A lab with so many failures would fail its later labs too, and can make them very slow. */
 const FAILURES_MAX = 20;
+/** A loop that only a limit of seconds stops would otherwise cost that long in every later unit. */
+const WAITS_MAX = 2;
 
 export interface Recheck extends Pick<ResultOptions, 'subject' | 'host'> {
   /** The first unit that the student asked for. */
@@ -45,12 +48,13 @@ export async function recheckSteps(
   const skippedAfterLoop: ScenarioDefinition[] = [];
   const guard = new LoopGuard();
   const running = {subject, host, explain: false, keepsPrints: true};
-  let hasLooped = false;
+  let waitCount = 0;
   for (const standing of standings) {
     const {unit, outdatedTests, passedSteps} = standing;
     const results: ScenarioResult[] = [];
     resultsByUnit.set(unit, results);
     let runsLongTests = unit === asked || hasOwnEdit(standing, asked, subject);
+    let hasLooped = waitCount >= WAITS_MAX;
     const openSteps = new Set<number>();
     for (const test of outdatedTests) {
       const {name, stepNumber} = test;
@@ -66,10 +70,15 @@ export async function recheckSteps(
       signal?.throwIfAborted();
       output.showProgress(`Testing ${unit.heading} again, because its code has changed`);
       const result = await guard.run(definition, running, code => resultOf(definition, code));
-      if (result === undefined) skippedAfterLoop.push(definition);
-      else results.push(result);
       hasLooped = result === undefined || endedInLoop(result.shown);
-      if (hasLooped || result?.verdict === 'passed') continue;
+      if (result === undefined) {
+        skippedAfterLoop.push(definition);
+        continue;
+      }
+      results.push(result);
+      guard.noteOutcome(result.shown);
+      if (waitedForLoop(result.shown)) waitCount++;
+      if (hasLooped || result.verdict === 'passed') continue;
       if (passedSteps.includes(stepNumber)) runsLongTests = false;
       else openSteps.add(stepNumber);
     }

@@ -8,7 +8,7 @@ import type {BatchEffects, BoxInput, Effect, Host} from '../host/box';
 import type {ScenarioDefinition} from './definition';
 import {labNumbered} from './labs';
 import {endedInCostlyLoop, isEarlyStop} from './loops';
-import type {ScenarioResult} from './outcome';
+import type {Outcome, ScenarioResult} from './outcome';
 import {registry} from './registry';
 import {resultOf} from './results';
 import type {ResultOptions} from './results';
@@ -48,10 +48,17 @@ async function runWithFewTurns<Running extends Code, Result>(
 /** Guards runs that come before a lab's direct tests, and so know of no loop yet. */
 export class LoopGuard {
   private readonly hasLoopByLab = new Map<number, boolean>();
+  /** The places of the costly loops that have ended a test. */
+  private readonly knownLoops = new Set<string | undefined>();
+
+  noteOutcome(outcome: Outcome): void {
+    const place = outcome.failure?.parts.stack?.[0];
+    if (place !== undefined && endedInCostlyLoop(outcome)) this.knownLoops.add(place);
+  }
 
   /**
-   * Repeats a first try that was stopped, with the full limits. Returns undefined instead if a
-   * short direct test of the same lab ends in a costly loop.
+   * Repeats a first try that was stopped, with the full limits. Returns undefined instead if it
+   * was stopped in a known loop, or if a short direct test of the same lab ends in a costly loop.
    */
   async run<Running extends Code, Result>(
     {lab, options}: ScenarioDefinition, running: Running,
@@ -59,8 +66,11 @@ export class LoopGuard {
   ): Promise<Result | undefined> {
     const isShortDirect = options.isUngraded === true && options.isLong !== true;
     if (isShortDirect || this.hasLoopByLab.get(lab) === false) return run(running);
-    const tried = await tryWithFewTurns(running, async limited => ({result: await run(limited)}));
-    if (tried !== undefined) return tried.result;
+    const {result, stops} = await runWithFewTurns(running, run);
+    if (stops.length === 0) return result;
+    if (stops.some(stop => stop.kind === 'fault' && this.knownLoops.has(stop.stack[0]))) {
+      return undefined;
+    }
     const hasLoop = this.hasLoopByLab.get(lab) ?? await hasCostlyLoop(lab, running);
     this.hasLoopByLab.set(lab, hasLoop);
     return hasLoop ? undefined : run(running);

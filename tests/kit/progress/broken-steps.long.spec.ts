@@ -178,6 +178,17 @@ describe('a log that gets an endless loop after it has passed', () => {
       expect(readPoints()).to.equal(8);
     });
   }
+
+  it('takes no points from a later lab that does not reach the loop', () => {
+    writeLog(readKitFile('reference/log.ts'));
+    // This loop ends, but it needs more turns than a first try gives it.
+    fs.appendFileSync(path.join(mine.path, 'network.ts'),
+      'for (const digit of "1".repeat(1_100)) JSON.parse(digit.repeat(2));');
+    run('test', 'log', 'network');
+    writeLog(GROWING_LOG.text);
+    run('test', 'replication', '--step', '2');
+    expect(run('status')).to.match(/Lab 2 .* 7 of 7 points/).and.not.include('changed since tests');
+  });
 });
 
 describe('a type error that has been fixed', () => {

@@ -127,6 +127,16 @@ describe('a test that is skipped after an endless loop', () => {
     expect(standingOf(unit, undone, fixed!).points).to.equal(2);
   });
 
+  it('makes status name a changed file only if that was edited after the run', () => {
+    const run = {...onlyA, results: [], files: looping!, order: 2, skippedAfterLoop: ['a', 'b']};
+    for (const record of [skipped, withRun(before, run)]) {
+      const [now, later] = [looping, fixed].map(files =>
+        overviewLines([standingOf(unit, record, files!)], PLAIN).join('\n'));
+      expect(now).to.not.include('changed since');
+      expect(later).to.include('changed since tests ran: log.ts');
+    }
+  });
+
   it('is named below the score, as outdated and unrun tests are', () => {
     expect(overviewLines([standingOf(unit, skipped, fixed!)], PLAIN).at(-1)).to.equal(
       '1 test was skipped after an endless loop, and earns nothing. ' +
