@@ -147,8 +147,8 @@ const WHY_JSON = 'Messages, records and commands travel as JSON text. A value th
 
 const UNFINISHED_CALL: Omit<Rule, 'id'> = {
   rule: 'every call must return',
-  why: 'Does it keep finding the same state, or compare everything with everything? The loop is ' +
-    'in the function with that line, or in one that calls it.',
+  why: 'Does each turn bring the loop closer to its end, or does it repeat earlier work? The ' +
+    'loop is in the function with that line, or in one that calls it.',
 };
 
 const THROW_WHILE_LOADING: Omit<Rule, 'id'> = {

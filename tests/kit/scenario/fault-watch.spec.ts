@@ -4,15 +4,15 @@
  * Read next: harness/scenario/fault-watch.ts.
  */
 import {expect} from 'chai';
-import {FaultWatch} from '../../../harness/scenario/fault-watch';
+import {DIRECT_BOX, FaultWatch} from '../../../harness/scenario/fault-watch';
 import {LabFailure} from '../../../harness/world/lab-failure';
 
 function whyOf(
-  text: string, fault: 'contract' | 'throw' = 'contract',
-  {section = '§2', isOfJson = false}: {section?: string | null; isOfJson?: boolean} = {},
+  text: string, fault: 'contract' | 'throw' | 'loop' = 'contract',
+  {section = '§2' as string | null, isOfJson = false, box = 'S1'} = {},
 ): string | undefined {
   try {
-    new FaultWatch(() => 0, section).effect('S1', {
+    new FaultWatch(() => 0, section).effect(box, {
       kind: 'fault', fault, text, file: null, line: null, stack: [], isOfJson,
     }, {kind: 'timer', nowMs: 0});
   } catch (error) {
@@ -45,5 +45,12 @@ describe('a server that throws', () => {
     expect(whyOf('threw TypeError: no', 'throw')).to.include('a majority is down');
     expect(whyOf('threw TypeError: no', 'throw', {section: null}))
       .to.match(/^A thrown error ends this server/).and.not.to.include('majority');
+  });
+});
+
+describe('a loop in a direct test', () => {
+  it('is not explained with the search of one lab, because every lab has such tests', () => {
+    expect(whyOf('a loop ran more than 3000 times', 'loop', {box: DIRECT_BOX}))
+      .to.include('closer to its end').and.not.to.match(/state|compare/);
   });
 });
