@@ -58,7 +58,7 @@ export function findDownloadGaps(
       return unlessConfirmed({submission: grade.submission, labs: [lab]}, doubt, grades);
     });
     return advisingItem({cause, advice}, subjects, 'not-graded')
-      .map(item => ({...item, remedy: `To grade it, ${advice}`}));
+      .map(item => (isCourse ? {...item, remedy: `To grade it, ${advice}`} : item));
   });
 }
 
@@ -77,7 +77,7 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Item[] {
   const summary = summarizeSubjects(subjects, 'odd-time');
   const details = ['These pushes may have a wrong time, or may not be meant to count'];
   const remedy = 'Correct or delete such a push in the download, and grade that again';
-  return joinedItem(listShown(subjects), summary, remedy)
+  return joinedItem(listShown(subjects), summary, canConfirm(grades) ? remedy : undefined)
     .map(item => ({...item, ...summary, details, text: `${item.text}. ${remedy}`}));
 }
 

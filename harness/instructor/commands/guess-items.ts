@@ -16,7 +16,7 @@ import type {DoubtfulTime} from '../points/doubtful-times';
 import {findLateInputs} from '../points/late-inputs';
 import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
-import {advisingItem} from '../reports/items/advising-item';
+import {advisingItem, describeWork} from '../reports/items/advising-item';
 import {ALL_LABS} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
 import {unlessConfirmed, withTeam} from '../reports/items/make';
@@ -38,8 +38,7 @@ function findGivenTimeItems(grades: ClassGrades): readonly Item[] {
   const times = findDoubtfulTimes(grades);
   const listSubjects = (doubt: DoubtfulTime['doubt']): readonly Subject[] =>
     times.filter(time => time.doubt === doubt).flatMap(({submission, lab, submittedAt}) => {
-      const detail = `lab ${lab}, ${momentInWords(submittedAt)}`;
-      const subject = {submission, detail, labs: [lab]};
+      const subject = describeWork(submission, lab, momentInWords(submittedAt));
       if (doubt === 'reused') return subject;
       return unlessConfirmed(subject, {kind: doubt, facts: [submittedAt]}, grades);
     });
@@ -59,7 +58,7 @@ function findGivenTimeItems(grades: ClassGrades): readonly Item[] {
 
 function findLateInputItems(grades: ClassGrades): readonly Item[] {
   const subjects = findLateInputs(grades).map(({submission, lab}) =>
-    withTeam({submission, detail: `lab ${lab}`, labs: [lab]}, grades));
+    withTeam(describeWork(submission, lab), grades));
   return advisingItem({
     cause: 'These labs were tested with an earlier lab\'s file that changed after the deadline, ' +
       'but that change cost no late penalty',
@@ -70,7 +69,7 @@ function findLateInputItems(grades: ClassGrades): readonly Item[] {
 
 function findMissingLab7Items(grades: ClassGrades): readonly Item[] {
   const subjects = findMissingLab7(grades).flatMap(({submission, lab, checksum, fact}) => {
-    const subject = {submission, detail: `lab ${lab}, ${fact}`, labs: [lab]};
+    const subject = describeWork(submission, lab, fact);
     return unlessConfirmed(subject, {kind: 'without lab 7', facts: [checksum]}, grades);
   });
   return advisingItem({

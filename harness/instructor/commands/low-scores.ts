@@ -12,7 +12,7 @@ import {roundPoints} from '../../scenario/points';
 import {sumOf} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
-import {mayConfirmByText} from '../points/confirmations';
+import {canConfirm, mayConfirmByText} from '../points/confirmations';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import {notLoaded} from '../points/not-loaded';
 import type {Item, Subject} from '../reports/items/item';
@@ -100,6 +100,7 @@ function listScoresOfLab(
   const what = `In lab ${lab}, these ${fact} earn less than half of the tests' points`;
   const {codedItems = []} = summarizeSubjects(scores, 'low-score');
   const doubt = {kind: KIND, lab, facts: [codedItems.map(({code}) => code).sort()]};
-  return listingItem(what, listed, 'low-score', lacksFile ? ASK_FOR_FILE : undefined)
+  const onSlips = canConfirm(grades) ? undefined : 'One slip can cost that much, so read the code';
+  return listingItem(what, listed, 'low-score', lacksFile ? ASK_FOR_FILE : onSlips)
     .flatMap(item => offerConfirmation({...item, codedItems}, doubt, grades));
 }

@@ -16,6 +16,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {advisingItem} from '../reports/items/advising-item';
 import type {Item, Subject} from '../reports/items/item';
 import {unlessConfirmed} from '../reports/items/make';
+import {describeLabs} from '../reports/items/wording';
 
 export function findPunctualScores(grades: ClassGrades): readonly Item[] {
   const subjects = grades.grades.flatMap(grade => {
@@ -45,10 +46,10 @@ function compareWithPunctual(
   if (isGraded || roundPoints(best.score) <= points) return [];
   const {submission} = grade;
   const moment = courseMoment(best.submittedAt, labClock(grade, labs[0]!));
-  const detail = `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, ` +
-    `${roundPoints(best.score)} points on ${moment}, now ${points}`;
+  const detail = `${roundPoints(best.score)} points on ${moment}, now ${points}`;
+  const shown = `${submission} (${describeLabs(labs)}, ${detail})`;
   const doubt = {kind: 'better on time', facts: [best.submittedAt, submittedAt]};
-  return unlessConfirmed({submission, detail, labs}, doubt, grades);
+  return unlessConfirmed({submission, shown, detail, labs}, doubt, grades);
 }
 
 function isLate(

@@ -49,15 +49,17 @@ function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss:
   const rivals = listRivals(place);
   if (!haveDifferentCode(rivals.map(({handIn}) => handIn), lab)) return [];
   const counted = countedChecksum(grade, lab);
-  const scores = rivals.map(({handIn: {submission, digest}, points}) => {
+  const scores = rivals.map(({handIn: {digest}, points}) => {
     const counts = checksumOf(digest) === counted ? ', counts' : '';
-    return `${submission} earns ${points} (checksum ${checksumOf(digest)}${counts})`;
+    return `earns ${points} (checksum ${checksumOf(digest)}${counts})`;
   });
   const isLoss = rivals.some(({points}) => points > pointsOfTests(grade, lab));
   const team = [...new Set(rivals.flatMap(({handIn}) => grades.people.ownersOf(handIn)))];
   const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({handIn}) => handIn.digest)]};
-  const shown = `lab ${lab}, ${scores.join(' and ')}`;
-  const subject = {submission: grade.submission, shown, detail: shown, labs: [lab]};
+  const named = rivals.map(({handIn}, position) => `${handIn.submission} ${scores[position]}`);
+  const shown = `lab ${lab}, ${named.join(' and ')}`;
+  const detail = `one upload ${scores.join(', and another ')}`;
+  const subject = {submission: grade.submission, shown, detail, labs: [lab]};
   return unlessConfirmed(subject, doubt, grades).map(open => ({...open, isLoss}));
 }
 

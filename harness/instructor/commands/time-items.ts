@@ -4,7 +4,6 @@
  * Read next: points/undated-work.ts; result-items.ts, which collects all items.
  */
 import type {Grade} from '../model/grade';
-import {coveredTime} from '../model/lateness';
 import {GIVE_WORKSHEET, hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
@@ -18,16 +17,13 @@ export function findUndatedWork(grades: ClassGrades): readonly Item[] {
     (grade.awaitingTime ?? []).map(lab => ({grade, lab})));
   const byLab = Map.groupBy(waiting.toSorted((a, b) => a.lab - b.lab), ({lab}) => lab);
   return [...byLab].flatMap(([lab, own]) => {
-    const subjects = own.map(({grade: {submission, late}}) => {
-      // The lab may turn out to need the free days that another lab has used.
-      const rivals = late.filter(other => coveredTime(other) > 0).map(other => other.lab);
-      return withTeam({submission, labs: [lab, ...rivals]}, grades);
-    });
     const waiting = own.map(({grade}) => grade);
+    const subjects = waiting.map(({submission}) => withTeam({submission, labs: [lab]}, grades));
     const cause = `Lab ${lab} is graded, but its points wait for a hand-in time`;
     const advice = adviseOnTimes(lab, waiting, grades);
     const details = [cause, ...notesOnRosterRows(lab, grades)];
-    return listingItem([...details, advice, 'Waiting'].join('. '), subjects, 'no-time', advice)
+    const what = [...details, advice, 'Waiting'].join('. ');
+    return listingItem(what, subjects, 'no-time', canConfirm(grades) ? advice : undefined)
       .map(item => ({...item, details}));
   });
 }

@@ -5,7 +5,7 @@
  * Read next: model/other-labs.ts; guess-items.ts, which collects these.
  */
 import type {ClassGrades} from '../points/class-grades';
-import {advisingItem} from '../reports/items/advising-item';
+import {advisingItem, describeWork} from '../reports/items/advising-item';
 import type {Item} from '../reports/items/item';
 import {unlessConfirmed} from '../reports/items/make';
 
@@ -13,7 +13,7 @@ export function findWrongUploads(grades: ClassGrades): readonly Item[] {
   const subjects = grades.grades.flatMap(({submission, labs, accounts = []}) => accounts
     .filter(({attempts}) => attempts.find(({isCounted}) => isCounted)?.isOfOtherLabs)
     .flatMap(({lab}) => {
-      const subject = {submission, detail: `lab ${lab}`, labs: [lab]};
+      const subject = describeWork(submission, lab);
       const checksum = labs.find(graded => graded.lab === lab)?.checksum;
       return unlessConfirmed(subject, {kind: 'wrong upload', facts: [checksum]}, grades);
     }));

@@ -24,6 +24,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
 import {listingItem, withCause, withTeam} from '../reports/items/make';
+import {FORMER} from '../reports/own-files';
 
 const MINUTE_MS = 60_000;
 
@@ -53,29 +54,35 @@ function findShiftedTimes(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
     const ofLab = runs.filter(({labs}) => labs.includes(lab));
     if (ofLab.every(({policy}) => policy.timeZone === timeZone)) return [];
-    const subjects = grades.grades
-      .filter(grade => hasShiftedTime(grade, lab, {grades, runs: ofLab}))
-      .map(({submission}) => withTeam({submission, labs: [lab]}, grades));
+    const subjects = grades.grades.flatMap(grade => {
+      const {submission} = grade;
+      const times = listShiftedTimes(grade, lab, {grades, runs: ofLab});
+      if (times.length === 0) return [];
+      // This is the time as staff wrote it, so they can give it again without their roster.
+      const detail = times.map(time => time.slice(0, 16).replace('T', ' ')).join(' and ');
+      return withTeam({submission, detail, labs: [lab]}, grades);
+    });
     const what = `Lab ${lab} was graded under another time zone, and its local times were read ` +
       'by that one. The difference changes the lateness of';
     const cause = `Lab ${lab} was graded under another time zone, which changes their lateness`;
-    const remedy =
-      `Repeat course grade ${lab} with the same files, and the same --roster, --moodle or --at`;
+    const remedy = `Repeat course grade ${lab} with the same files, and give their times again ` +
+      'with --roster, --moodle or --at. If you filled in the kit\'s roster where it was, it is ' +
+      `now results/${FORMER}/edited-N/report/missing-times-${lab}.csv, with some number for N`;
     return withCause(listingItem(what, subjects, 'odd-time', remedy), cause);
   });
 }
 
-function hasShiftedTime(
+function listShiftedTimes(
   grade: Grade, lab: number, {grades, runs}: {grades: ClassGrades; runs: readonly RunLine[]},
-): boolean {
+): readonly string[] {
   const {policy} = grades.run;
   const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
   const today = CourseClock.of(policy);
-  if (dueAt === undefined || today === undefined || grade.excused?.includes(lab)) return false;
+  if (dueAt === undefined || today === undefined || grade.excused?.includes(lab)) return [];
   const countLate = lateRuleFrom(policy.late).unit === 'hour' ? hoursLate : daysLate;
   const deadline = deadlineFor(dueAt, policy);
   const {handIns} = grades.standingOf(grade);
-  return versionsOf(handIns).flat().some(version => {
+  const versions = versionsOf(handIns).flat().filter(version => {
     const {found, submittedAt, isUndated} = version;
     if (found.lab !== lab || submittedAt === undefined || isUndated) return false;
     const wallMs = Date.parse(submittedAt) + minutesIn(submittedAt) * MINUTE_MS;
@@ -87,6 +94,7 @@ function hasShiftedTime(
       isSameMoment(CourseClock.of(then)?.momentAt(wallMs), submittedAt);
     return readers.length > 0 && readers.every(mayBeLocal);
   });
+  return [...new Set(versions.map(({submittedAt}) => submittedAt!))];
 }
 
 /** Lists the lines that state a version's time. */

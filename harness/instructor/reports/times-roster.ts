@@ -80,7 +80,8 @@ function listWaiting({grades, standingOf}: ClassGrades): readonly MissingTime[] 
 
 /** A roster can date only one upload of a name. The newest comes first, and then the others. */
 function listRows(grades: ClassGrades): readonly Row[] {
-  const rows = [...listWaiting(grades), ...findUnknownTimes(grades)]
+  const guessed = findUnknownTimes(grades).filter(({needsTime}) => needsTime);
+  const rows = [...listWaiting(grades), ...guessed]
     .filter(({grade}) => !isAnonymous(grade))
     .flatMap(time => listUploads(time, grades));
   return [...new Map(rows.map(row => [`${row.lab} ${row.name}`, row])).values()];

@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
+import {fullStatus} from './status-text';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, onLine, TrialPage} from './trial-page';
 
@@ -61,7 +61,7 @@ describe('the rubric of a class', () => {
     expect(trial.read('results/journal.jsonl')).not.to.match(/had this|log\.ts|Ada|s10\d|Tutor/);
     trial.handIn('again/s102', 8);
     await trial.grade(1, 'again');
-    expect(statusLines(trial.open()).join('\n')).not.to.match(/unmarked|no mark|not marked/i);
+    expect(fullStatus(trial.open())).not.to.match(/unmarked|no mark|not marked/i);
     expect(page.describe().rubric.map(({value}) => value)).to.deep.equal(['Vague names']);
     expectSaved(page.tick('Cleo', 'Vague names'));
     await page.writeReports();

@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {
   CourseJournal, currentGrades,
@@ -18,6 +17,7 @@ import type {Entry, Subject} from '../../../harness/instructor/points/entries';
 import {StaffEntries} from '../../../harness/instructor/points/staff-entries';
 import {commentInWords} from '../../../harness/instructor/reports/remarks';
 import {historyIn} from '../../../harness/instructor/upkeep/undo';
+import {fullStatusLines} from './status-text';
 import {printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {expectSaved, makeEdit, TrialPage} from './trial-page';
@@ -98,7 +98,7 @@ describe('an entry', () => {
     expect(values()).to.deep.equal(['none or 1']);
     await undo(removal);
     compactJournal(journal());
-    expect(statusLines(trial.open()).join()).to.match(/is 3 by .* and not 1 by/);
+    expect(fullStatusLines(trial.open()).join()).to.match(/is 3 by .* and not 1 by/);
 
     const decision = mark(1, one, edited);
     expect(values()).to.deep.equal(['1']);
@@ -190,7 +190,7 @@ describe('an entry', () => {
     });
 
     it('is disputed if one clone removes it while another gives it to a student', async () => {
-      const status = (): string => statusLines(trial.open()).join();
+      const status = (): string => fullStatusLines(trial.open()).join();
       const decide = (side: number): ActLine => edit(changes => {
         const entry = changes.grades.entries.all(RUBRIC)[0]!;
         changes.keep(entry, undefined, [entry, ...entry.rivals][side]);
@@ -198,9 +198,9 @@ describe('an entry', () => {
       const clone = new Changes(currentGrades(trial.open()));
       clone.use({subject: findStudent(clone.grades.people, 'ben').person, lab: 1, item});
       edit(changes => changes.remove(changes.grades.entries.rubric(1)[0]!));
-      expect(status()).not.to.include('item for the rubric');
+      expect(status()).not.to.include('[disputed]');
       record(clone.toAct({lab: 1, save: {id: '', summary: 'Saved'}}));
-      expect(status()).to.match(/item for the rubric is blank .* and not -1/);
+      expect(status()).to.match(/the rubric: lab 1's item is blank .* and not -1/);
       expect(totals()).to.deep.equal([8, 6]);
 
       const decision = decide(1);
@@ -209,7 +209,7 @@ describe('an entry', () => {
       compactJournal(journal());
       expect(status()).to.include('item for the rubric');
       decide(0);
-      expect(status()).not.to.include('item for the rubric');
+      expect(status()).not.to.include('[disputed]');
       expect(totals()).to.deep.equal([8, 6]);
     });
 

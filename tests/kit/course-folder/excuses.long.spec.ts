@@ -6,10 +6,10 @@ import {compactCourse} from '../../../harness/instructor/commands/course-compact
 import {excuseFromLabs} from '../../../harness/instructor/commands/course-excuse';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {CourseChange} from '../../../harness/instructor/commands/course-reports';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {openCourse} from '../../../harness/instructor/course-folder/course';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {fullStatusLines} from './status-text';
 import {dueOn, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('an excuse by command', () => {
@@ -81,9 +81,9 @@ describe('an excuse by command', () => {
     expect(await excuse('s100', '1-2')).to.include('lab 1: 8 -> none');
     trial.edit({students: {s102: {excused: [1]}}});
     expect(listExcused()).to.deep.equal(['s100: 1,2', 's102: 1', 's103: 1']);
-    expect(statusLines(trial.open()).join(' ')).to.include('the excuse of s102');
+    expect(fullStatusLines(trial.open()).join(' ')).to.include('the excuse of s102');
     await excuse('s103', '1');
-    expect(statusLines(trial.open()).join(' ')).to.not.include('the excuse of s102');
+    expect(fullStatusLines(trial.open()).join(' ')).to.not.include('the excuse of s102');
   });
 
   it('reaches the members that a named team has in each lab', async () => {

@@ -12,6 +12,7 @@ import type {LabFound, ScenarioFound} from '../../../harness/instructor/model/fo
 import {MISSING_FILE, UNREADABLE} from '../../../harness/scenario/fault-watch';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab, foundScenario} from '../grade/run/made-grades';
+import {fullStatusLines} from './status-text';
 import {fakePool, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 import {TrialSheet} from './trial-sheet';
 
@@ -41,10 +42,11 @@ describe('a written lab that earns less than half', () => {
   let trial: TrialCourse;
   let downloadCount = 0;
   const listItems = (): readonly string[] =>
-    statusLines(trial.open()).filter(line => line.includes('less than half'));
-  const listNames = (): readonly string[] => listItems().join().match(/s10\d/g) ?? [];
+    fullStatusLines(trial.open()).filter(line => line.includes('less than half'));
+  const listNames = (): readonly string[] =>
+    listItems().join().match(/s10\d(?=\): )/g) ?? [];
   const confirm = (): Promise<string> => printedBy(() =>
-    confirmItems(trial.open(), [/course confirm (\w{6})/.exec(listItems()[0]!)![1]!]));
+    confirmItems(trial.open(), [/.*course confirm (\w{6})/.exec(listItems()[0]!)![1]!]));
   const mark = async (id: string, cells: Record<string, string>): Promise<string> =>
     (await TrialSheet.write(trial, {}, 3)).set(id, cells).give();
 
@@ -80,10 +82,9 @@ describe('a written lab that earns less than half', () => {
       s100: SLIP, s101: '+++++-----', s102: '+--------t', s103: '!!!!!!!!!!', s104: '++++------',
     });
     expect(listItems()).to.have.length(1);
-    expect(listItems()[0]).to.include('points: s100 (1 of 10), s104 (4 of 10).')
-      .and.include('rubric');
-    expect(trial.read('results/report/lab-3.html'))
-      .to.include('2 submissions without a todo earn less than half in lab 3');
+    expect(listItems()[0]).to.include('(s100): 1 of 10 - Eve Stone (s104): 4 of 10 course');
+    expect(statusLines(trial.open(), 'low-score').join()).to.include('rubric');
+    expect(trial.read('results/report/lab-3.html')).to.include('earns less than half (2)');
     await confirm();
     expect(trial.read('results/report/lab-3.html')).to.not.include('less than half');
     expect(trial.read('results/feedback/s100.html')).to.not.match(/less than half|checked \w{6}/);
@@ -93,7 +94,7 @@ describe('a written lab that earns less than half', () => {
     await grade(3, {s100: SLIP, s101: 'mmmmmmmmmm'});
     const [slip, missing] = listItems();
     expect(slip).to.include('compile').and.not.include('s101');
-    expect(missing).to.match(/s101 \(0 of 10, the upload lacks .*\.ts\)/)
+    expect(missing).to.match(/s101\): 0 of 10, the upload lacks .*\.ts/)
       .and.not.include('compile');
   });
 
@@ -104,7 +105,7 @@ describe('a written lab that earns less than half', () => {
     await grade(7, {s100: `${SLIP}tttttttttt`, s101: `++++++++++${SLIP}`});
     expect(listItems()).to.have.length(2);
     expect(listItems()[0]).to.include('In lab 3');
-    expect(listItems()[1]).to.include('s100 (7a: 1 of 10), s101 (7b: 1 of 10).');
+    expect(listItems()[1]).to.include('(s100): 7a: 1 of 10 - Ben Moog (s101): 7b: 1 of 10');
   });
 
   it('leaves the list with a mark, but not with points for the whole class', async () => {

@@ -4,13 +4,14 @@ import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {UNREADABLE} from '../../../harness/scenario/fault-watch';
+import {fullStatus} from './status-text';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 import {TrialSheet} from './trial-sheet';
 
 describe('a submission that the tests could not judge', () => {
   const BROKEN = `breaks ${UNREADABLE}`;
   let trial: TrialCourse;
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const page = (): string => trial.read('results/report/all.html');
   const adjust = (student: string, points?: string, reason?: string): Promise<string> =>
     printedBy(() => adjustPoints(trial.open(), {student, part: '1', points, reason}));
@@ -35,12 +36,12 @@ describe('a submission that the tests could not judge', () => {
     await mark('s100', {adjustment: '8'});
     expect(status()).not.to.include('does not compile');
     expect(page()).to.include('compile in lab 1, marked by hand')
-      .and.not.include('1 submission does not compile');
+      .and.not.include('judged: does not compile');
 
     trial.handIn('again/s100', 0, {version: `${BROKEN}\n// another try`});
     await trial.grade(1, 'again', {at: '2020-11-10 11:30'});
     expect(status()).to.include('does not compile');
-    expect(page()).to.include('1 submission does not compile');
+    expect(page()).to.include('judged: does not compile');
     await (await TrialSheet.write(trial)).keep('s100').give();
     expect(status()).not.to.include('does not compile');
   });
@@ -50,7 +51,7 @@ describe('a submission that the tests could not judge', () => {
     await adjust(trial.write('all.csv', 'id,points,reason\ns100,1,bonus\ns101,1,bonus\n'));
     expect(status()).to.include('does not compile in labs 1, 2');
     await adjust('ada', '0', 'Mind the bracket.');
-    expect(status()).to.include('does not compile in lab 2:');
+    expect(status()).to.include('does not compile in lab 2.');
     await mark('s100', {comment: ''});
     expect(status()).to.include('does not compile in labs 1, 2');
   });
@@ -66,7 +67,8 @@ describe('a submission that the tests could not judge', () => {
   it('is repaired without a late penalty, in the way that status says', async () => {
     trial.edit({late: {penaltyPerDay: 0.1}});
     await trial.grade(1, 'lab1', {at: '2020-11-10 11:00'});
-    expect(status()).to.match(/does not compile.* with --at and a time just after the original's/);
+    expect(statusLines(trial.open(), 'not-judged').join(' ').replace(/\s+/g, ' '))
+      .to.match(/does not compile.* a time just after the original's: .* --at TIME/);
     trial.handIn('repaired/s100', 10, {day: 3});
     await trial.grade(1, 'repaired', {at: '2020-11-10 11:01'});
     expect(trial.gradebook().s100).to.match(/^10,/);
@@ -79,11 +81,19 @@ describe('a submission that the tests could not judge', () => {
       return trial.grade(1, 'damaged', {at});
     };
     await handInDamaged('2020-11-10 11:00');
-    expect(status()).to.include('refused in lab 1');
+    expect(status()).to.include('refused (withholds lab 1)');
     await adjust('cleo', '+7', 'sent by mail');
     await handInDamaged('2020-11-10 11:00');
-    expect(status()).not.to.include('refused in lab 1');
+    expect(status()).not.to.include('refused (withholds lab 1)');
     await handInDamaged('2020-11-10 11:30');
-    expect(status()).to.include('refused in lab 1');
+    expect(status()).to.include('refused (withholds lab 1)');
+  });
+
+  it('withholds no other lab than its own', async () => {
+    await adjust('ada', '+5', 'One bracket.');
+    await trial.confirmMissing();
+    trial.write('damaged/s102.zip', 'no archive');
+    await trial.grade(2, 'damaged');
+    expect(status()).to.include('refused (withholds lab 2)').and.match(/^Lab 1: ready/m);
   });
 });

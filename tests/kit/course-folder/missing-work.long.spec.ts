@@ -8,6 +8,7 @@ import {compactCourse} from '../../../harness/instructor/commands/course-compact
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {findAllItems} from '../../../harness/instructor/commands/course-reports';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
@@ -105,7 +106,8 @@ describe('missing work', () => {
       clock.setSystemTime(Date.parse(dueOn(9)));
       expect(lastLine(await grade(upTo(10)))).to.not.include('Upload ');
       expect([readCell(10), readCell(11)]).to.deep.equal([undefined, undefined]);
-      expect(findItems()[0]!.text).to.include('course excuse NAME 1')
+      expect(findItems()[0]!.text).to.include('course status no-zero').and.not.include('confirm');
+      expect(statusLines(trial.open(), 'no-zero').join(' ')).to.include('course excuse NAME 1')
         .and.to.include('course extend NAME 1');
     });
 
@@ -339,7 +341,7 @@ describe('missing work', () => {
       return printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
     }
 
-    it('asks about "No submission" alone, and quotes the other states in one item', async () => {
+    it('asks about "No submission" alone, and gives each other state an item', async () => {
       listClass(7);
       const moodle = writeWorksheet(
         [SUBMITTED, NOTHING, REOPENED, 'Keine Abgabe', SUBMITTED, undefined, SUBMITTED]);
@@ -348,9 +350,9 @@ describe('missing work', () => {
         trial.read('results/moodle-worksheet.csv'), {columns: true, bom: true});
       expect(rows.map(row => `${row['Identifier']}: ${row['Grade']}`))
         .to.deep.equal(['Participant 70: 8', 'Participant 71: 0', 'Participant 76: 8']);
-      const items = findItems('u2');
-      expect(items).to.have.length(1);
-      expect(items[0]!.text).to.match(/"Reopened", [^:]*reopened[^:]*: First2 /)
+      const items = findItems();
+      expect(items.map(({about}) => about.length)).to.deep.equal([1, 1, 1, 1]);
+      expect(items.map(({text}) => text).join()).to.match(/"Reopened", [^:]*reopened[^:]*: First2 /)
         .and.to.include('"Keine Abgabe" for: First3')
         .and.to.include('"Submitted for grading" for: First4')
         .and.to.match(/no row [^:]*: First5/);

@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {
@@ -14,6 +13,7 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import {findOutdatedMarks} from '../../../harness/instructor/marking/outdated-marks';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import {expectClonesToMerge} from './course-clones';
+import {fullStatus} from './status-text';
 import {printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
@@ -25,7 +25,7 @@ describe('a mark', () => {
   let clock: sinon.SinonFakeTimers;
   let minute: number;
   const journal = (): string => journalFile(trial.open().resultsFolder);
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const listed = (): readonly string[] => findOutdatedMarks(currentGrades(trial.open()))
     .map(({student, kind, column, points}) => {
       const name = kind === 'adjustment' && points === undefined ? 'reason' : kind;
@@ -62,7 +62,7 @@ describe('a mark', () => {
     expect(trial.gradebook()['s101']).to.equal('13,,,13');
     await old.give();
     compactJournal(journal());
-    expect(status()).to.match(/given on another submission.*Ben Moog \(s101\) in lab 1/);
+    expect(status()).to.match(/given on another submission \(withholds lab 1\).*Ben Moog \(s101\)/);
 
     await newSheet();
     const fresh = await newSheet();
@@ -174,7 +174,7 @@ describe('a mark', () => {
     expect(labels('s101')).to.deep.equal([earlier, earlier, undefined]);
     expect(trial.read('results/feedback/s101.html'))
       .to.include(`on ${earlier}`).and.include('one: 4 of 5. all: 4 of 5.');
-    expect(trial.read('results/report/index.html')).to.include('marks from another submission');
+    expect(trial.read('results/report/index.html')).to.include('given on another submission');
     expect(trial.read('results/grades.csv')).to.include(`Lab 1, on ${earlier}: Untidy.`);
     expect(summaryOf(gradeOfStudent(trial, 's101'), {showsTotal: true})).to.include(earlier);
 

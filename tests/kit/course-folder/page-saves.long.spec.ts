@@ -4,12 +4,12 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {Conflict, EditAnswer} from '../../../harness/instructor/marking/edits/protocol';
 import {historyIn} from '../../../harness/instructor/upkeep/undo';
 import {expectClonesToMerge} from './course-clones';
+import {fullStatus} from './status-text';
 import {idOf, printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
@@ -28,7 +28,7 @@ describe('a save on a page', () => {
   let page: TrialPage;
   let minute: number;
   const journal = (): string => trial.read('results/journal.jsonl');
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const undo = (): Promise<string> => printedBy(() => undoInCourse(trial.open()));
   const comments = (id: string): readonly string[] => (gradeOfStudent(trial, id).comments ?? [])
     .map(({text, place, writtenOn}) => [place?.line, text, writtenOn].filter(Boolean).join('|'));

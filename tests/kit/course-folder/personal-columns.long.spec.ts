@@ -1,7 +1,7 @@
 /** A mark in a column without a lab, such as a midterm, is one student's own. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {fullStatus} from './status-text';
 import {tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, makeEdit, REVIEW_MARK, TrialPage} from './trial-page';
@@ -10,7 +10,7 @@ import {makeGradedTrial} from './trial-sheet';
 describe('a save on a pair\'s page', () => {
   let trial: TrialCourse;
   let page: TrialPage;
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
 
   beforeEach(async () => {
     tickOnEachLook();
@@ -44,6 +44,6 @@ describe('a save on a pair\'s page', () => {
     expectSaved(page.set('Dan', COMMENT, 'Well done.'));
     const roster = trial.write('2.csv', 'file,id\notters,s103\notters,s104');
     await trial.grade(1, 'pair', {roster});
-    expect(status()).to.match(/their group has.*: Eve Stone \(s104\) \(comment "Well done."\) /);
+    expect(status()).to.match(/their group has.* Eve Stone \(s104\): comment "Well done." \[/);
   });
 });

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {fullStatus, fullStatusLines} from './status-text';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
@@ -88,7 +88,7 @@ describe('a sheet that lacks values which it has given', () => {
   it('opens a dispute if it brings back a value that was corrected', async () => {
     await sheet.set('s100', {[REVIEW]: '2'}).give();
     await blank.set('s100', {[REVIEW]: '5'}).set('s102', {[REVIEW]: '1'}).give();
-    expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 5 by .* and not 2 by/);
+    expect(fullStatus(trial.open())).to.match(/Two people.*is 5 by .* and not 2 by/);
   });
 
   it('lists a corrected value that stays, however the other file grows', async () => {
@@ -100,7 +100,7 @@ describe('a sheet that lacks values which it has given', () => {
     for (const id of Object.keys(MARKS)) other.set(id, {comment: 'Tidy.'});
     await other.set('s103', {[REVIEW]: '1'}).give();
     expect(readReviews(trial)).to.include({s100: 2});
-    expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 2 by .* and not 5 by/);
+    expect(fullStatus(trial.open())).to.match(/Two people.*is 2 by .* and not 5 by/);
     expect(await (await TrialSheet.write(trial)).keep().give()).to.include('Upload');
   });
 
@@ -108,7 +108,7 @@ describe('a sheet that lacks values which it has given', () => {
     const other = sheet.copyTo('kim.csv');
     await sheet.set('s100', {[REVIEW]: '2'}).give();
     expect(await other.give()).to.include('was given before').and.include('Nothing is new');
-    expect(statusLines(trial.open()).join()).not.to.include('Two people');
+    expect(fullStatusLines(trial.open()).join()).not.to.include('Two people');
     for (const id of ['s100', 's101', 's102', 's103', 's104']) other.set(id, {comment: 'Tidy.'});
     await other.set('s102', {[REVIEW]: '1'}).give();
     expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2, s102: 1});

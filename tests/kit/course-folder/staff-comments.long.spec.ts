@@ -2,7 +2,6 @@
 import {expect} from 'chai';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {newAct} from '../../../harness/instructor/journal/acts';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
@@ -11,6 +10,7 @@ import {readActLines} from '../../../harness/instructor/journal/journal-lines';
 import type {StaffComment} from '../../../harness/instructor/model/grade';
 import {feedbackOf, revealed} from '../../../harness/instructor/reports/feedback';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
+import {fullStatus} from './status-text';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
@@ -196,7 +196,7 @@ describe('a comment', () => {
     await second.set('anon_bb', {[REVIEW]: '2'}).give();
     expect(readReviews(trial)).to.deep.equal({s103: 3, s104: 2});
     expect(placesOf('s103')).to.deep.equal(['log.ts:1']);
-    expect(statusLines(trial.open()).join('\n')).to.match(/reach nobody.*: anon_cc$/m);
+    expect(fullStatus(trial.open())).to.match(/reach nobody[^-]*- anon_cc$/m);
     const last = await TrialSheet.write(trial, {out: trial.at('last.csv')});
     for (const id of ['s100', 's101', 's102']) last.set(id, {[REVIEW]: '4'});
     expect(await last.give()).to.include('Check course status before you upload');

@@ -131,6 +131,35 @@ describe('the rules for times:', () => {
       expect(cellsOf('s101')).to.match(/^5,/);
       expect(() => trial.read(ROSTER)).to.throw(/ENOENT/);
     });
+
+    it('asks for one download\'s time after the other, if both have a late upload', async () => {
+      const fillIn = (time: string) =>
+        trial.write('times.csv', trial.read(ROSTER).replace('4101,', `4101,${time}`));
+      goTo(5);
+      await grade(1, 'canvas');
+      trial.write('newer/moogben_LATE_4101_3_log.ts', '// 9');
+      await grade(1, 'newer');
+      expect(trial.read(ROSTER)).to.match(/,download\r\nmoogben_4101,,"newer \(graded .*\r\n$/);
+      expect(findItem(LATE)!.details!.join()).to.match(/Ben Moog \(s101\).*the one in newer /);
+      await grade(1, 'newer', {roster: fillIn('2020-11-14 11:00')});
+      expect(trial.read(ROSTER)).to.match(/\nmoogben_4101,,"canvas \(graded /);
+      await grade(1, 'canvas', {roster: fillIn('2020-11-12 11:00')});
+      expect(findItem(LATE)).to.equal(undefined);
+      expect(findItem(/not used/)).to.equal(undefined);
+      expect(cellsOf('s101')).to.match(/^6,/);
+    });
+
+    it('needs no time for a worse upload after a punctual one', async () => {
+      goTo(5);
+      await grade(1, 'canvas');
+      trial.write('newer/lovelaceada_LATE_4100_3_log.ts', '// 5');
+      await grade(1, 'newer');
+      expect(findItem(LATE)!.about).to.have.length(1);
+      expect(trial.read(ROSTER)).to.not.include('lovelaceada');
+      await grade(1, 'canvas/moogben_LATE_4101_2_log.ts', {at: handedInOn(1)});
+      expect(findItem(LATE)).to.equal(undefined);
+      expect(cellsOf('s100')).to.match(/^9,/);
+    });
   });
 
   describe('--file-times', () => {
@@ -261,8 +290,22 @@ describe('the rules for times:', () => {
       expect(await report()).to.not.match(UPLOAD);
       compact();
       await grade(1, 'class');
-      expect(findItem(OTHER_ZONE)).to.deep.include({labs: [1], submissions: [['s100']]});
+      expect(findItem(OTHER_ZONE)).to.deep.include(
+        {labs: [1], about: [{submission: 's100', detail: '2020-11-10 23:30', labs: [1]}]});
       await gradeAt('2020-11-10 23:30');
+      expect(findItem(OTHER_ZONE)).to.equal(undefined);
+      expect(cellsOf('s100')).to.equal('8,,,8');
+    });
+
+    it('says where the filled-in roster has gone', async () => {
+      await grade(1, 'class');
+      const roster = path.join(trial.folder, ROSTER);
+      fs.writeFileSync(roster, trial.read(ROSTER).replace('s100,', 's100,2020-11-10 23:30'));
+      await grade(1, 'class', {roster});
+      trial.edit({timeZone: 'Europe/Berlin'});
+      await report();
+      const [named] = /results\S+\.csv/.exec(findItem(OTHER_ZONE)!.remedy!)!;
+      await grade(1, 'class', {roster: path.join(trial.folder, named.replace('-N/', '-1/'))});
       expect(findItem(OTHER_ZONE)).to.equal(undefined);
       expect(cellsOf('s100')).to.equal('8,,,8');
     });

@@ -138,7 +138,7 @@ describe('work without a hand-in time', () => {
       await grade('second', {at: handedInOn(2)}, 2);
       expect(cellsOfAda()).to.equal(',9,,');
       const item = findAllItems(trial.open(), grades()).find(({text}) => WAITS.test(text));
-      expect(item?.labs).to.deep.equal([1, 2]);
+      expect(item).to.deep.include({labs: [1], joinedLabs: [2]});
     });
 
     it('has no points in any table, and no file for Gradescope or row for Moodle', async () => {

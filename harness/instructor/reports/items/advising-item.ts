@@ -15,3 +15,9 @@ export function advisingItem(
   return listingItem(`${cause} (${advice})`, subjects, kind)
     .map(item => ({...item, details: [cause]}));
 }
+
+/** Only the item's text names the lab, because lists put the subject under its lab. */
+export function describeWork(submission: string, lab: number, detail?: string): Subject {
+  if (detail === undefined) return {submission, shown: `${submission} (lab ${lab})`, labs: [lab]};
+  return {submission, shown: `${submission} (lab ${lab}, ${detail})`, detail, labs: [lab]};
+}
