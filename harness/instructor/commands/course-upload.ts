@@ -25,8 +25,9 @@ import type {ClassGrades} from '../points/class-grades';
 import {studentPage} from '../reports/html/html-report';
 import {findWithheld} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
+import {summarizeItem} from '../reports/items/item-lines';
+import {nameSubjects} from '../reports/items/subject-names';
 import {countDoubts} from '../reports/items/withholding';
-import {describeItem} from '../reports/items/wording';
 import {areReportsBehind} from '../reports/report-stamp';
 import {retryWhileInUse} from '../reports/reports-lock';
 import {refuseUngraded, reportCourse} from './course-report';
@@ -58,7 +59,8 @@ export async function courseUploadCommand(lab: string, options: UploadOptions): 
 export async function uploadCourse(course: CourseFolder, request: UploadRequest): Promise<number> {
   const {upload, journal, grades, lab, title, doubts} = await prepareUpload(course, request);
   const {dryRun = false, yes = false, ask} = request;
-  print(...doubts.map(describeItem));
+  const name = nameSubjects(grades);
+  print(...doubts.flatMap(item => summarizeItem(item, name)));
   const withheld = `${countDoubts(doubts)}, so nothing is sent. Settle that first`;
   if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
   let comparison = await upload.compare();

@@ -1,5 +1,5 @@
 /**
- * The matters of the files for upload: gradebooks, Moodle's worksheet and feedback.zip.
+ * The items of the files for upload: gradebooks, Moodle's worksheet and feedback.zip.
  *
  * The gradebooks are filled in once more, in memory, to hear their warnings. The worksheet is not
  * kept, so its warnings come from reports/upload-note.ts.

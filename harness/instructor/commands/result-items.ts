@@ -1,7 +1,7 @@
 /**
  * Lists what needs a look in any results, with or without a course.
  *
- * Promises: nothing is written. A course adds its own matters to these, and leaves none out.
+ * Promises: nothing is written. A course adds its own items to these, and leaves none out.
  * Read next: course-items.ts; upload-advice.ts, which makes the last line of them.
  */
 import {coveredTime} from '../model/lateness';
@@ -55,13 +55,11 @@ export function findResultItems(grades: ClassGrades): readonly Item[] {
 /** A course lists these as unfinished or outdated instead. */
 export function findUngraded({absent, others}: ClassGrades): readonly Item[] {
   const ofOthers = listingItem('Graded by another kit or policy than the rest',
-    others.map(submission => ({submission, labs: ALL_LABS})),
-    'outdated');
+    others.map(submission => ({submission, labs: ALL_LABS})), 'outdated');
   return [
-    ...ofOthers.map(matter =>
-      ({...matter, text: `${matter.text}. Grade again without --only to update them.`})),
-    ...listingItem('Not graded yet', absent.map(shown => ({shown, labs: ALL_LABS})),
-      'not-graded'),
+    ...ofOthers.map(item =>
+      ({...item, text: `${item.text}. Grade again without --only to update them.`})),
+    ...listingItem('Not graded yet', absent.map(name => ({name, labs: ALL_LABS})), 'not-graded'),
   ];
 }
 
@@ -78,10 +76,10 @@ function findLateByFiles(grades: ClassGrades): readonly Item[] {
     if (!isByFileTimes || charged.length === 0 || points + coveredTime(late) === 0) return [];
     const work = `${labs.find(own => own.lab === lab)?.checksum} ${submittedAt}`;
     const kind = points > 0 ? 'file times' : 'free time';
-    const shown = points > 0 ? submission : `${submission} (by using up free time)`;
+    const detail = points > 0 ? {} : {detail: 'by using up free time'};
     const lost = {...late, points: charged[0]!.points};
-    const item = {kind, lab, work, lost, shown, submission, labs: charged.map(own => own.lab)};
-    return withTeam(item, grades);
+    const subject = {submission, labs: charged.map(own => own.lab), ...detail};
+    return {kind, lab, work, lost, subject: withTeam(subject, grades)};
   }));
   const identify = (own: Readonly<typeof losses>): Doubt =>
     ({...own[0]!, facts: [[...new Set(own.map(({work}) => work))].sort()]});
@@ -89,11 +87,12 @@ function findLateByFiles(grades: ClassGrades): readonly Item[] {
   const open = [...Map.groupBy(losses, ({kind, lab}) => `${kind} ${lab}`).values()]
     .filter(own => findOpen(identify(own), grades) !== undefined);
   return [...Map.groupBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
-    const gist = summarizeSubjects(own,
-      'guessed-time');
+    const subjects = own.map(({subject}) => subject);
     const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};
-    const named = listShown(own).map(submission => ({submission, late: [own[0]!.lost]}));
+    const named = listShown(subjects).map(submission => ({submission, late: [own[0]!.lost]}));
     const text = `${notesOnLost(named, setting).join(' ')} in lab ${lab}`;
-    return offerConfirmation({text, ...gist}, identify(own), grades);
+    const details = [`In lab ${lab}, these are late by the times of files alone`];
+    const item = {...summarizeSubjects(subjects, 'guessed-time'), text, details};
+    return offerConfirmation(item, identify(own), grades);
   });
 }

@@ -5,12 +5,14 @@
  */
 import {expect} from 'chai';
 import {findAllItems} from '../../../harness/instructor/commands/course-reports';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
 import {listSubmissions} from '../../../harness/instructor/reports/items/item';
 import type {Item} from '../../../harness/instructor/reports/items/item';
 import type {KindRow} from '../../../harness/instructor/reports/items/kind-row';
+import {fillRow} from '../../../harness/instructor/reports/items/wording';
 import {LABS, printedBy, TrialCourse} from '../course-folder/trial-course';
 
 export interface Remedy {
@@ -49,8 +51,8 @@ async function expectRemedy(
   await printedBy(() => remedy.raise(trial));
   const items = findOwn();
   expect(items, `items of the kind ${kind}`).to.not.have.lengthOf(0);
-  const said = items.flatMap(({text, details = [text], remedy: own = ''}) => [...details, own]);
-  expect([row.next, ...row.choices, row.confirmIf, ...said].join(' ')).to.include(remedy.advice);
+  const said = statusLines(trial.open(), kind).join(' ').replace(/ +/g, ' ');
+  expect(said).to.include(fillRow(remedy.advice, items[0]!));
 
   const named = items.flatMap(listSubmissions);
   const before = listOthersCells(trial, ({grade}) => !named.includes(grade.submission));
@@ -59,7 +61,8 @@ async function expectRemedy(
 
   if (row.withholds !== 'students') return;
   expect(named, 'the students whom it names').to.not.have.lengthOf(0);
-  expect(Object.values(before).flat().filter(Boolean), 'the others\' points').to.not.have.lengthOf(0);
+  expect(Object.values(before).flat().filter(Boolean), 'the others\' points')
+    .to.not.have.lengthOf(0);
   expect(listOthersCells(trial, ({label}) => label in before)).to.deep.equal(before);
 }
 

@@ -94,7 +94,7 @@ describe('failures of a connected Moodle', () => {
     editAnswers('mod_assign_get_submissions', /"filesize":\d+/g, '"filesize":300000000');
     expect(await trial.fetch(1)).to.match(/more than 256 MB: .*Ada Lovelace/);
     moodle.play('look');
-    expect(await failureOf(trial.upload(1))).to.include('2 items can still change a grade');
+    expect(await failureOf(trial.upload(1))).to.include('1 item can still change a grade');
   });
 
   for (const name of ['../log.ts', '..\\log.ts']) {

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
-import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
 import {filesBelow} from '../compatibility/archive';
@@ -14,6 +14,7 @@ import {ConnectedCourse, failureOf} from './connected-course';
 import {RecordedMoodle, TOKEN} from './recorded-moodle';
 
 const moodle = new RecordedMoodle();
+const PUNCTUAL = {at: '2020-10-16 12:00'};
 
 function pointsIn(trial: ConnectedCourse, lab: number) {
   return Object.fromEntries(currentGrades(trial.open()).grades
@@ -69,14 +70,37 @@ describe('a term with a connected Moodle', () => {
       {ada: 6, max: 6, kim1: 6, zoe: 6, kim2: 5, eva: 0, ola: 0, sam: undefined});
   });
 
-  it('sends nothing while an item is open, in a dry run, or without a yes', async () => {
+  it('sends nothing while a sender is unknown, in a dry run, or without a yes', async () => {
     moodle.play('look');
+    trial.handIn('mail/homework', 8);
+    await trial.grade(1, 'mail/homework', PUNCTUAL);
     expect(await failureOf(trial.upload(1))).to.include('1 item can still change a grade');
+    await printedBy(() => undoInCourse(trial.open()));
     trial.edit({students: {'sam@uni.example': {excused: [1, 2]}}});
     expect(await trial.upload(1, {dryRun: true})).to.include('7 students, and Moodle notifies 7');
     expect(await failureOf(trial.upload(1, {}))).to.include('add --yes');
     expect(await trial.upload(1, {ask: () => Promise.resolve(false)})).to.include('Nothing was');
     expect(moodle.listSaves()).to.deep.equal([]);
+  });
+
+  it('sends the rest of the class while an item can change only one student', async () => {
+    const other = new ConnectedCourse(moodle.address);
+    try {
+      moodle.play('fetch');
+      await other.fetch(1);
+      other.write('mail/ada@uni.example/report.pdf', '%PDF-1.4');
+      await other.grade(1, 'mail/ada@uni.example', {...PUNCTUAL, anyway: true});
+      moodle.play('broken');
+      // The recording ends before the grades are read back.
+      await failureOf(other.upload(1));
+      expect(moodle.listSaves().map(({form}) => form.get('userid')))
+        .to.have.members(['6', '7', '8', '9', '10', '12']);
+      moodle.play('look');
+      expect(await other.upload(1, {dryRun: true})).to.include('of 6 students')
+        .and.match(/Left alone:\n.*Ada.*, 6 here, but .*course status not-judged/);
+    } finally {
+      other.remove();
+    }
   });
 
   it('finishes a run that broke off, and then sends nothing more', async () => {

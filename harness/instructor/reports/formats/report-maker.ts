@@ -71,7 +71,7 @@ export interface ReportContext {
   /**
    * Told what an instructor should know of the report, a line each: students without a row.
    *
-   * @param gist is given if staff should settle the line, which makes it a matter of the course.
+   * @param gist is given if staff should settle the line, which makes it an item of the course.
    */
   tell(line: string, gist?: FileItem): void;
   /** Gets the lines that must be read before an upload. The default is `tell`. */

@@ -78,7 +78,7 @@ export interface Subject {
 
 export interface CodedItem extends Confirmable {
   readonly submission: string | undefined;
-  readonly labs?: ItemLabs | undefined;
+  readonly labs?: ItemLabs;
 }
 
 /** A format gives this with a line that it tells, which becomes the item's text. */

@@ -5,8 +5,8 @@
  */
 
 /**
- * What an open item keeps from being uploaded. Whom it names is not whom it can change: an unknown
- * sender may be any missing student. So 'students' needs a test that its remedy moves nobody else.
+ * An item may change students whom it does not name, as an unknown sender may be any missing one.
+ * So a kind withholds only its 'students' if a test shows that its remedy moves nobody else.
  */
 export type Withholds = 'nothing' | 'students' | 'labs';
 
