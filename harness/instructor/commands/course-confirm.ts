@@ -43,11 +43,11 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
   const files = {...reporting.files};
   const change = new CourseChange(course, {journal, reporting: {...reporting, files}});
   const grades = change.journal.currentGrades();
-  const matters = findAllItems(course, grades);
+  const open = findAllItems(course, grades);
   recordOnce(change.journal.file, {
     request: ['confirm', ...codes],
     record(id) {
-      const all = codes.flatMap(code => listItems(code, matters));
+      const all = codes.flatMap(code => listConfirmedItems(code, open));
       const items = [...new Map(all.map(item => [JSON.stringify(item), item])).values()];
       change.record({...newActAfter(grades.acts, {type: 'confirm', items, codes}), id});
     },
@@ -87,17 +87,17 @@ function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
 }
 
 /** @throws WrongUse */
-function listItems(code: string, matters: readonly Item[]): readonly ConfirmedItem[] {
-  const items = matters.flatMap(matter => findItems(code, matter));
+function listConfirmedItems(code: string, open: readonly Item[]): readonly ConfirmedItem[] {
+  const items = open.flatMap(item => findConfirmedItems(code, item));
   if (items.length > 0) return items;
   throw new WrongUse(`no open item has the code "${oneLine(code)}", so nothing was confirmed. ` +
     'An item gets a new code when its facts change. For today\'s codes, run: course status');
 }
 
-function findItems(code: string, matter: Item): readonly ConfirmedItem[] {
-  const {codedItems = [], confirms = []} = matter;
-  const isOfWhole = matter.code === code;
+function findConfirmedItems(code: string, item: Item): readonly ConfirmedItem[] {
+  const {codedItems = [], confirms = []} = item;
+  const isOfWhole = item.code === code;
   if (isOfWhole && codedItems.length === 0) return confirms;
-  // The code of a matter with coded items stands for all of them.
-  return codedItems.filter(item => isOfWhole || item.code === code).flatMap(item => item.confirms);
+  // The code of an item with coded parts stands for all of them.
+  return codedItems.filter(part => isOfWhole || part.code === code).flatMap(part => part.confirms);
 }

@@ -65,7 +65,7 @@ export function isExcused({excused = []}: Grade, {lab}: GradePart): boolean {
   return lab !== undefined && excused.includes(lab);
 }
 
-/** The points may still come, and another matter says why they are missing. */
+/** The points may still come, and an item says why they are missing. */
 function isUndecided({pending = [], slips, maybeAlso}: Grade, {lab, column}: GradePart): boolean {
   if (maybeAlso !== undefined) return true;
   if (column !== undefined) return false;

@@ -1,7 +1,7 @@
 /**
  * A class as its pages see it: each submission with its file and its flags.
  *
- * Promises: its grades, flags and matters have passed through the anonymous view.
+ * Promises: its grades, flags and items have passed through the anonymous view.
  * Read next: ../anonymous-view.ts; class/class-page.ts.
  */
 import {allLabs} from '../../../scenario/labs';

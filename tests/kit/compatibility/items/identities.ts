@@ -44,7 +44,7 @@ export function listIdentities(folder: string, variant: string): readonly string
 function listOpen(folder: string): readonly Confirmable[] {
   const course = openCourse({course: folder});
   return findAllItems(course, currentGrades(course))
-    .flatMap<Partial<Confirmable>>(matter => matter.codedItems ?? [matter])
+    .flatMap<Partial<Confirmable>>(item => item.codedItems ?? [item])
     .filter((one): one is Confirmable => one.code !== undefined);
 }
 
