@@ -38,7 +38,8 @@ export interface Status {
 }
 
 const PLAN_ALIGNS: readonly Align[] = ['left', 'right', 'left', 'left'];
-const READ_MORE = 'For all names, the cause and your choices, run: course status KIND';
+const READ_MORE =
+  'For all names, the cause and your choices, give the word in brackets to: course status KIND';
 
 export function describeStatus(status: Status): readonly string[] {
   const {course, grades} = status;

@@ -8,10 +8,10 @@ import fs from 'node:fs';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {fullStatus} from '../course-folder/status-text';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
 import {fixture} from './fixtures';
@@ -25,7 +25,7 @@ describe('a stored confirmation', () => {
   let trial: TrialCourse;
   afterEach(() => trial.remove());
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
   const undo = (number?: number): Promise<string> =>
     printedBy(() => undoInCourse(trial.open(), number));

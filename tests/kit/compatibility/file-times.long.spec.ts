@@ -3,9 +3,9 @@ import path from 'node:path';
 import {expect} from 'chai';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
+import {fullStatus} from '../course-folder/status-text';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
 import {fixture} from './fixtures';
@@ -17,7 +17,7 @@ describe('a stored journal with --file-times', () => {
   });
   afterEach(() => trial.remove());
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const listPoints = () => Object.fromEntries(currentGrades(trial.open()).grades
     .map(grade => [grade.student!.id, gradebookPoints(grade, 1)]));
 
@@ -63,6 +63,6 @@ describe('a stored journal with --file-times', () => {
     expect(listPoints()).to.deep.equal({s1: undefined, s2: undefined, s3: 6});
     expect(status()).to.not.include('marks these late');
     trial.edit({labs: {2: {points: 10, due: '2020-11-18 12:00'}}});
-    expect(status()).to.match(/marks these late.*roeada_4102 \(lab 2\)/);
+    expect(status()).to.match(/lab 2\) Canvas marks these late.*Ada Roe \(s2\)/);
   });
 });

@@ -3,17 +3,18 @@ import {expect} from 'chai';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {findOutranked} from '../../../harness/instructor/commands/course-notes';
-import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
+import {courseHistory} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {findGuessItems} from '../../../harness/instructor/commands/guess-items';
 import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {describeItem} from '../../../harness/instructor/reports/items/wording';
 import {WrongUse} from '../../../harness/system/wrong-use';
+import {fullStatus} from './status-text';
 import {handedInOn, printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const UPLOAD = /\. Upload \S*canvas\.csv/;
-const ONE_DOUBT = '1 item can still change a grade. Check course status before you upload';
+const ONE_DOUBT = /1 item can still change a grade \([a-z-]+\)\. Check course status before you/;
 
 describe('the advice to upload', () => {
   const doubt = {kind: 'download', text: 'A doubt', about: [], labs: [1]} as const;
@@ -23,12 +24,18 @@ describe('the advice to upload', () => {
     const advise = (labs: readonly number[]): string =>
       adviseInCourse(items, {shown: 'sheet.csv', labs}, 'results');
     expect(advise([2])).to.equal('Upload sheet.csv');
-    expect(advise([1, 2])).to.equal(`${ONE_DOUBT} sheet.csv`);
+    expect(advise([1, 2])).to.match(ONE_DOUBT).and.match(/\(download\).* upload sheet\.csv$/);
   });
 
   it('counts them even if there is nothing to upload', () => {
-    expect(adviseInCourse([doubt], undefined, 'results'))
-      .to.equal('1 item can still change a grade. Check course status. See results/totals.csv');
+    expect(adviseInCourse([doubt], undefined, 'results')).to.equal(
+      '1 item can still change a grade (download). Check course status. See results/totals.csv');
+  });
+
+  it('names the first kinds, each once', () => {
+    const kinds = ['draft', 'draft', 'no-zero', 'left', 'unmarked'] as const;
+    expect(adviseInCourse(kinds.map(kind => ({...doubt, kind})), undefined, 'results'))
+      .to.include('5 items can still change a grade (draft, no-zero, left and others).');
   });
 });
 
@@ -39,7 +46,7 @@ describe('a doubt in a course', () => {
   });
   afterEach(() => trial.remove());
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const listCodes = (): readonly string[] =>
     [...new Set(status().match(/(?<=\[|course confirm )[0-9a-f]{6}\b/g))];
   const confirm = (codes: readonly string[]): Promise<string> =>
@@ -55,26 +62,27 @@ describe('a doubt in a course', () => {
 
   it('is in the last line, the status and the page, until it is confirmed', async () => {
     trial.reports = ['html'];
-    expect(await gradeLatePair()).to.include(ONE_DOUBT);
-    expect(status()).to.match(/marks these late.*: lovelaceada_4100\+moogben_4101 \(lab 1\)/);
+    expect(await gradeLatePair()).to.match(ONE_DOUBT);
+    expect(status()).to.match(/marks these late.*Ada Lovelace \(s100\).*Ben Moog \(s101\)/);
     const codes = listCodes();
-    expect(trial.read('results/report/index.html')).to.include(`course confirm ${codes[0]}`);
+    expect(trial.read('results/report/index.html')).to.include(`course status ${codes[0]}`)
+      .and.not.include('course confirm');
     const gradebook = trial.gradebook();
 
     expect(await confirm(codes)).to.match(UPLOAD);
     expect(status()).to.not.include('marks these late');
-    expect(trial.read('results/report/index.html')).to.not.include('late by an unknown time');
+    expect(trial.read('results/report/index.html')).to.not.include('marks these late');
     expect(trial.gradebook()).to.deep.equal(gradebook);
     expect(courseHistory(trial.open()).at(-1)).to.include(`Confirmed ${codes[0]}`);
 
-    expect(await printedBy(() => undoInCourse(trial.open()))).to.include(ONE_DOUBT);
+    expect(await printedBy(() => undoInCourse(trial.open()))).to.match(ONE_DOUBT);
   });
 
   it('returns when somebody else is late', async () => {
     await gradeLatePair();
     await confirm(listCodes());
     trial.write('one/roedan_LATE_4103_9003_log.ts', '// 6\n');
-    expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
+    expect(await trial.grade(1, 'one')).to.match(ONE_DOUBT);
   });
 
   it('stays if one of the codes is unknown', async () => {
@@ -106,14 +114,14 @@ describe('a doubt in a course', () => {
     const [text, plainText] = [inCourse, {...inCourse, journal: {...inCourse.journal!, runs}}]
       .map(grades => [...findGuessItems(grades), ...findOutranked(grades)])
       .map(items => items.map(describeItem).join('\n'));
-    expect(text!.match(/right, run course confirm CODE\).*\[[0-9a-f]{6}\]/g)).to.have.length(2);
+    expect(text!.match(/\[[0-9a-f]{6}\]/g)).to.have.length(2);
     expect(plainText).to.include('over half a year').and.include('An earlier submission counts');
     expect(plainText).not.to.match(/course confirm|\[[0-9a-f]{6}\]/);
   });
 
   it('is raised by a partner who may be missing', async () => {
     trial.write('one/otters_4100_90001_log.ts', '// 8\n');
-    expect(await trial.gradeWithZeros(1, 'one', {at: handedInOn(0)})).to.include(ONE_DOUBT);
+    expect(await trial.gradeWithZeros(1, 'one', {at: handedInOn(0)})).to.match(ONE_DOUBT);
     expect(listCodes()).to.have.length(1);
     expect(await confirm(listCodes())).to.match(UPLOAD);
   });
@@ -123,7 +131,7 @@ describe('a doubt in a course', () => {
     trial.handIn('one/s100', 8);
     expect(await trial.gradeWithZeros(1, 'one')).to.match(UPLOAD);
     trial.write('course/exam.csv', 'name,right,questions\nAda Lovelance,8,10\n');
-    expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
+    expect(await trial.grade(1, 'one')).to.match(ONE_DOUBT);
     expect(await confirm(listCodes())).to.match(UPLOAD);
   });
 });

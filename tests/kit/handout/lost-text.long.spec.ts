@@ -4,10 +4,10 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {runGit} from '../../../harness/instructor/handout/copy-git';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {edit} from '../cli/run-flotilla';
+import {fullStatus} from '../course-folder/status-text';
 import {dueOn, TrialCourse} from '../course-folder/trial-course';
 
 const PAGE = 'labs/1-log/README.md';
@@ -61,7 +61,7 @@ describe('text that a course has released', () => {
   const release = (kit: string, ...words: readonly string[]): string =>
     course(kit, 'release', '1', '--no-proof', ...words);
   const ofStudents = (): string => trial.read(`student-kit/${PAGE}`);
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
 
   it('stops a release from a kit that lacks its edit, until the course has it', () => {
     edit(professor, PAGE, HEADING, `${HEADING}\n${NOTE}\n`);
