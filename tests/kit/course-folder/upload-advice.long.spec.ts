@@ -127,7 +127,7 @@ describe('a doubt in a course', () => {
   });
 
   it('is raised by a line of a list that matches nobody, but not by a list to come', async () => {
-    trial.edit({quiz: {points: 10, file: 'exam.csv'}});
+    trial.edit({quiz: {points: 10, file: 'exam.csv'}, gradebook: {columns: {total: 'Raft'}}});
     trial.handIn('one/s100', 8);
     expect(await trial.gradeWithZeros(1, 'one')).to.match(UPLOAD);
     trial.write('course/exam.csv', 'name,right,questions\nAda Lovelance,8,10\n');

@@ -45,7 +45,7 @@ describe('course status', () => {
 
   it('calls no lab ready while its reports lack an edit', async () => {
     await grade(1, EVERYBODY);
-    trial.edit({labs: {1: {points: 20}}});
+    trial.edit({students: {s100: {excused: [1]}}});
     expect(status()).to.include('Lab 1: not ready to upload (see the whole course)');
     await printedBy(() => reportCourse(trial.open()));
     expect(status()).to.not.include('the whole course');
