@@ -67,11 +67,12 @@ export function explainItems(
 /** @internal */
 export function describeCause(item: Item, name: NameSubject): readonly string[] {
   const hasSeveralLabs = namedLabs(item.labs).length !== 1;
+  const offered = new Set(listOffers(item).map(({code}) => code));
   const describe = (subject: Subject): string => {
-    const {labs, detail, code} = subject;
+    const {labs, detail, code = ''} = subject;
     const place = hasSeveralLabs && namedLabs(labs).length > 0 ? `, ${describeLabs(labs)}` : '';
     return `    - ${name(subject)}${place}${detail === undefined ? '' : `: ${detail}`}` +
-      (code === undefined ? '' : ` [${code}]`);
+      (offered.has(code) ? ` [${code}]` : '');
   };
   return [
     `[${item.kind}] ${headlineOf(item)} (${describeEffect(item)})`,
