@@ -91,7 +91,7 @@ function listConfirmedItems(code: string, open: readonly Item[]): readonly Confi
   const items = open.flatMap(item => findConfirmedItems(code, item));
   if (items.length > 0) return items;
   throw new WrongUse(`no open item has the code "${oneLine(code)}", so nothing was confirmed. ` +
-    'An item gets a new code when its facts change. For today\'s codes, run: course status');
+    'An item gets a new code when its facts change. For today\'s codes, run: course status KIND');
 }
 
 function findConfirmedItems(code: string, item: Item): readonly ConfirmedItem[] {
