@@ -207,7 +207,7 @@ describe('an entry', () => {
       expect(totals()).to.deep.equal([7, 5]);
       await undo(decision);
       compactJournal(journal());
-      expect(status()).to.include('item for the rubric');
+      expect(status()).to.include('[disputed]');
       decide(0);
       expect(status()).not.to.include('[disputed]');
       expect(totals()).to.deep.equal([8, 6]);
