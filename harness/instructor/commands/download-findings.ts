@@ -218,8 +218,9 @@ export function findDownloadItems(findings: Findings, grades: ClassGrades): read
 function findWarnings({act, finding: {warnings}}: Download, grades: ClassGrades): readonly Item[] {
   const {labs, source} = act;
   const facts = warnings.map(note => locateNote(note, act, grades));
+  const about = [{name: source === FETCHED_SOURCE ? 'the fetch from Moodle' : `"${source}"`, labs}];
   return joinedItem(warnings, {kind: 'download', labs}, adviseOnWarnings(act, grades))
-    .map(item => ({...item, text: `In ${source}: ${item.text}`, about: [{name: source, labs}]}))
+    .map(item => ({...item, text: `In ${source}: ${item.text}`, about}))
     .flatMap(item => offerConfirmation(item, {kind: 'download', lab: labs[0], facts}, grades));
 }
 

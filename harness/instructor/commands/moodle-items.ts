@@ -233,7 +233,8 @@ class WorksheetCheck {
     // Without a course, partners share one grade.
     const subjects = [...Map.groupBy(listed, ({grade}) => grade)].map(([{submission}, [row]]) => {
       const detail = describe?.(row!);
-      return withTeam({submission, ...detail && {detail}, labs: [this.lab]}, this.grades);
+      const subject = {submission, shown: submission, ...detail && {detail}, labs: [this.lab]};
+      return withTeam(subject, this.grades);
     });
     const people = [...new Set(rows.flatMap(({entry}) => this.grades.people.find(entry.who)))];
     const facts = [...new Set(rows.map(({entry}) => entry.dueAt))].sort();

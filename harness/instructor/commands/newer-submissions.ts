@@ -38,7 +38,8 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
     if (times.length === 0) return [];
     const detail = `handed in ${momentInWords(times[0]!)}`;
     const {submission} = grade;
-    return [withTeam({submission, detail, labs: [lab], facts: times}, classGrades)];
+    const subject = {submission, shown: submission, detail, labs: [lab], facts: times};
+    return [withTeam(subject, classGrades)];
   });
   const what = `Moodle has a newer submission for lab ${lab} than the kit has graded`;
   const remedy = isFetched(acts, lab) ? `To fetch these submissions, run: course grade ${lab}`

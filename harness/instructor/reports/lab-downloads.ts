@@ -150,8 +150,10 @@ function doubtPartners(
     'list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No submission" the ' +
     'page that grades.csv names. A group assignment avoids this';
   const people = [...new Set(uploads.flatMap(({unsure = []}) => unsure))];
-  const about = [...new Set(people.flatMap(person => grades.gradeOf(person) ?? []))]
-    .map(({submission}) => ({submission, labs}));
+  const uploadByGrade = new Map(uploads.flatMap(({name, unsure = []}) =>
+    unsure.flatMap(person => grades.gradeOf(person) ?? []).map(grade => [grade, name] as const)));
+  const about = [...uploadByGrade]
+    .map(([{submission}, name]) => ({submission, detail: `uploaded as ${name}`, labs}));
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
   return listingItem(what, uploads.map(({name}) => ({name, labs})), 'no-page', remedy)
     .flatMap(item => offerConfirmation({...item, about, file: 'feedback.zip'}, doubt, grades));

@@ -3,9 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {findAskedLabs, readGivenLines} from '../../../harness/instructor/journal/given';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {fullStatusLines} from '../course-folder/status-text';
 import {unpack} from './archive';
 import {fixture} from './fixtures';
 
@@ -31,7 +31,7 @@ for (const name of ['6626916c', 'given-1', 'given-2']) {
 
     it('takes back a 0 by its journal alone, once it has written reports', async () => {
       const journal = trial.read('results/journal.jsonl');
-      statusLines(trial.open());
+      fullStatusLines(trial.open());
       expect(trial.read('results/journal.jsonl')).to.equal(journal);
       await printedBy(() =>
         extendDueDate(trial.open(), {student: 's3', lab: '1', time: '2099-01-01'}));

@@ -8,9 +8,9 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import type {ReportRequest} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {fullStatus} from './status-text';
 import {emailOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const ON_TIME = 'Tuesday, 10 November 2020, 11:00 AM';
@@ -88,7 +88,7 @@ describe('a lab\'s files for upload', () => {
   }
 
   function readStatus(): string {
-    return statusLines(trial.open()).join('\n');
+    return fullStatus(trial.open());
   }
 
   it('writes the zip of the named lab, and otherwise of the lab that was graded last', async () => {
@@ -138,10 +138,8 @@ describe('a lab\'s files for upload', () => {
     const NOTHING: WorksheetRow = {time: '-', status: 'No submission'};
     const TO_BEN = 'Participant_101_assignsubmission_file';
 
-    const findNoPage = (text: string): string | undefined =>
-      /in this download: (.*?)(?:\. Send|$)/m.exec(text)?.[1];
     const findUnsure = (): string | undefined =>
-      /cannot tell whether.*?: (.*?)\. In an/.exec(readStatus())?.[1];
+      /cannot tell whether.*?uploaded as (.*?_file)/.exec(readStatus())?.[1];
 
     async function confirmUnsure(): Promise<void> {
       const code = /cannot tell whether.*course confirm (\w{6})/.exec(readStatus())![1]!;
@@ -232,15 +230,15 @@ describe('a lab\'s files for upload', () => {
       await grade(1, writeWorksheet(1, [NOTHING, {}]), [1]);
       await adjust('1');
       expect(readStatus().match(/feedback\.zip: .*/g)).to.have.length(1);
-      expect(readStatus()).to.match(/personal part too.*: Red \(Ada Lovelace\)\. The page is/);
+      expect(readStatus()).to.match(/personal part too\. - Ada Lovelace \S+ feedback\S+ course/);
     });
 
     it('says that it cannot tell without the worksheet, and how to reach all', async () => {
       await grade(1, undefined, [0]);
-      expect(readStatus()).to.match(/cannot tell whether.*puts no grade in doubt/);
+      expect(readStatus()).to.match(/withholds nothing.*cannot tell whether/);
       expect(findUnsure()).to.equal(nameFolder(1, 0));
       expect(readStatus()).to.match(/course report 1 --moodle.*grades\.csv.*group assignment/);
-      expect(findNoPage(readStatus())).to.equal(undefined);
+      expect(readStatus()).not.to.include('no page for these');
       await report({moodle: writeWorksheet(1, [{}, NOTHING])});
       expect(findUnsure()).to.equal(undefined);
       expect(listAnswered()).to.include(TO_BEN);
@@ -390,7 +388,7 @@ describe('a lab\'s files for upload', () => {
     await printedBy(() => adjustPoints(trial.open(), bonus));
     expect(lastLine(await report({moodle: writeWorksheet(1)})))
       .to.include('1 item can still change a grade');
-    expect(readStatus()).to.match(/moodle\.csv: Moodle refuses.*puts no grade in doubt/);
+    expect(readStatus()).to.match(/withholds nothing\) moodle\.csv: Moodle refuses/);
   });
 
   describe('after course confirm', () => {
@@ -431,8 +429,8 @@ describe('a lab\'s files for upload', () => {
     trial.handIn('dl/Participant_101_assignsubmission_file', 7);
     const moodle = writeWorksheet(1, [{isHidden: true}, {isHidden: true}]);
     await trial.grade(1, 'dl', {moodle});
-    expect(readStatus()).to.match(/only its worksheet takes their points.*no grade in doubt/);
-    expect(readStatus()).to.match(/only its worksheet takes their points.*no 0 for missing work/);
+    expect(readStatus()).to.match(/withholds nothing.*only its worksheet takes their points/);
+    expect(readStatus()).not.to.include('[no-zero]');
     await report({moodle: writeWorksheet(1)});
     expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
     expect(trial.read('results/moodle.csv')).to.match(/Ada Lovelace,8,/);

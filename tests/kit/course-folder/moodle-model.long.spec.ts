@@ -96,6 +96,6 @@ describe('a course that uploads worksheets to the model', () => {
     staff.platform.importMoodleCsv('Email address,Lab 1\nada@school.example,-');
     await uploadFresh();
     expect([ADA, BEN].map(who => staff.platform.read(who, 'lab 1').text)).to.deep.equal(['', '0']);
-    expect(staff.readStatus()).to.include('Moodle lets nobody change the grade of');
+    expect(staff.readStatus()).to.include('[cell-refused]');
   });
 });

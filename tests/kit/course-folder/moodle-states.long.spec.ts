@@ -6,6 +6,8 @@ import {confirmItems} from '../../../harness/instructor/commands/course-confirm'
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {MoodleCourse, readColumn, readReal} from './real-moodle';
+import {listCodes} from './status-codes';
+import {fullStatusLines} from './status-text';
 import {printedBy, tickOnEachLook} from './trial-course';
 
 const REOPENED = 'lab1-worksheet-3-reopened.csv';
@@ -33,8 +35,9 @@ describe('the states of a row in Moodle\'s worksheet', () => {
     return printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
   }
 
-  function confirm(item: string): Promise<string> {
-    const [, code] = new RegExp(`${item} \\[(\\w+)\\]`).exec(trial.readStatus()) ?? [];
+  function confirm(name: string, points: number): Promise<string> {
+    const [, code] =
+      new RegExp(`${name} \\S+ ${points} points \\[(\\w+)]`).exec(trial.readStatus()) ?? [];
     return printedBy(() => confirmItems(trial.open(), [code!]));
   }
 
@@ -55,9 +58,9 @@ describe('the states of a row in Moodle\'s worksheet', () => {
 
     it('is left out until staff confirm its points, and again after an undo', async () => {
       expect(trial.readUpload()).to.include({ada: '8'}).and.not.to.have.property('max');
-      expect(trial.readStatus()).to.include(`${LEFT_OUT}: 8 for Max Berger [`);
+      expect(trial.readStatus()).to.include(`${LEFT_OUT}. - Max Berger (max@uni.example): 8`);
 
-      expect(await confirm('8 for Max Berger'))
+      expect(await confirm('Max Berger', 8))
         .to.include('run: course report 1 --moodle fresh.csv').and.not.to.include('Upload ');
       expect(await trial.reportReal(1, REOPENED)).not.to.include(LEFT_OUT);
       expect(trial.readUpload()).to.include({max: '8'});
@@ -68,16 +71,17 @@ describe('the states of a row in Moodle\'s worksheet', () => {
     });
 
     it('withholds no upload, and the advice counts it', async () => {
-      const codes = trial.readStatus().match(/(?<=confirm )[0-9a-f]{6}\b/g)!;
+      const others = fullStatusLines(trial.open()).filter(line => !line.includes(LEFT_OUT));
+      const codes = listCodes(others.join('\n'));
       expect(await printedBy(() => confirmItems(trial.open(), codes)))
         .to.match(/Upload \S*moodle-worksheet\.csv \(without 1 reopened row\)/);
-      expect(trial.readStatus()).to.include(`${LEFT_OUT}: 8 for Max Berger [`);
-      await confirm('8 for Max Berger');
+      expect(trial.readStatus()).to.include(`${LEFT_OUT}. - Max Berger (max@uni.example): 8`);
+      await confirm('Max Berger', 8);
       expect(await trial.reportReal(1, REOPENED)).to.match(/Upload \S*worksheet\.csv(?! \()/);
     });
 
     it('needs a new confirmation for other points, or for the next attempt', async () => {
-      await confirm('8 for Max Berger');
+      await confirm('Max Berger', 8);
       expect(await report(readReal(REOPENED).replace('6:49 PM",-', '7:30 PM",-')))
         .to.include('8 for Max Berger [');
       await adjust('max', '-1');
@@ -98,16 +102,16 @@ describe('the states of a row in Moodle\'s worksheet', () => {
     expect(await trial.reportReal(1, 'attempts-worksheet-2.csv'))
       .to.include('(without 8 reopened rows)');
     expect(trial.readUpload()).to.deep.equal({});
-    await confirm('6.6 for Ada Lindqvist');
+    await confirm('Ada Lindqvist', 6.6);
     await trial.reportReal(1, 'attempts-worksheet-2.csv');
     expect(trial.readUpload()).to.deep.equal({ada: '6.6'});
   });
 
   it('gives a reopened student no 0 with that of a student who has no row', async () => {
     await trial.gradeReal(1, 'reopened.zip', 'reopened-worksheet.csv');
-    const [, code] = /no row [^:]*: Sam .*?confirm (\w+)/.exec(trial.readStatus()) ?? [];
+    const [, code] = /no row with [^-]*e-mail[^-]*- Sam .*?confirm (\w+)/.exec(trial.readStatus()) ?? [];
     await printedBy(() => confirmItems(trial.open(), [code!]));
-    expect(trial.readStatus()).to.match(/no 0 yet[^:]*: Max Berger[^:]*earlier attempt[^:]*--at/)
+    expect(trial.readStatus()).to.match(/no 0 yet[^-]*- Max Berger[^:]*earlier attempt[^:]*--at/)
       .and.not.to.include('has no row');
 
     trial.handIn('earlier/max@uni.example', 10);
@@ -121,7 +125,7 @@ describe('the states of a row in Moodle\'s worksheet', () => {
       .to.include('until you release them in Moodle');
     const graded = readReal('workflow-small-worksheet-2-graded.csv');
     await report(graded.replace(/"Not marked"/, 'Released'));
-    expect(trial.readStatus()).to.match(/state to "Released" \[[^\]]*\] \[puts no grade in doubt/);
+    expect(trial.readStatus()).to.match(/\[workflow][^(]*\(lab 1; withholds nothing\)/);
     expect(await report(graded.replaceAll('"Not marked"', 'Released'))).not.to.include('workflow');
     expect(trial.readStatus()).not.to.include('workflow');
   });

@@ -4,10 +4,10 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {doubtsAboutOwnTests} from '../../../harness/instructor/commands/run-checks';
 import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {findLab} from '../../../harness/scenario/labs';
+import {fullStatus} from './status-text';
 import {dueOn, TrialCourse} from './trial-course';
 
 function specHolding(terms: string): string {
@@ -91,7 +91,7 @@ describe('a course with tests of its own', () => {
     expect(trial.read('results/journal.jsonl')).to.equal(journal);
     expect(await trial.regrade({anyway: true})).to.include(`Warning: ${FAILED}`);
     expect(trial.gradebook()['s100']).to.match(/^7/);
-    expect(statusLines(trial.open()).join('\n')).to.include(FAILED);
+    expect(fullStatus(trial.open())).to.include(FAILED);
   });
 
   it('asks for a release after a date has moved or a public test has come', () => {
@@ -99,7 +99,7 @@ describe('a course with tests of its own', () => {
       path.join(root, 'harness/cli/flotilla.js'), 'course', 'release', '1', '--no-proof',
     ], {cwd: trial.folder, encoding: 'utf8'});
     expect(status, stderr).to.equal(0);
-    const told = (): string => statusLines(trial.open()).join('\n');
+    const told = (): string => fullStatus(trial.open());
     trial.write(HIDDEN, specHolding('1 1'));
     expect(told()).to.not.include('course release');
     trial.edit({labs: {1: {points: 10, due: dueOn(3)}}});

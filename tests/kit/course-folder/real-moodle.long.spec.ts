@@ -78,7 +78,7 @@ describe('a course on a real Moodle', () => {
     it('and gives no 0 to the staff in an export of all participants', async () => {
       course.listClass('participants-all.csv');
       await course.gradeReal(1, 'of100.zip', 'of100-worksheet-1.csv');
-      expect(course.readStatus()).to.match(/no 0 yet[^:]*: Tess Thaler \S+ Tom Tutor \S+ Grade/);
+      expect(course.readStatus()).to.match(/no 0 yet[^:]*- Tess Thaler \S+ - Tom Tutor \S+ Grade/);
       expect(currentGrades(course.open()).grades.filter(({missed}) => missed)).to.have.length(6);
     });
   });
@@ -92,7 +92,7 @@ describe('a course on a real Moodle', () => {
     it('gives no 0 to two namesakes while no worksheet tells them apart', async () => {
       expect(await course.gradeReal(1, 'of100.zip')).not.to.match(/\d handed in nothing/);
       expect(currentGrades(course.open()).grades.filter(({missed}) => missed)).to.deep.equal([]);
-      expect(course.readStatus()).to.match(/Several students may have these names[^:]*: Kim Lee/);
+      expect(course.readStatus()).to.match(/Several students may have these names[^-]*- Kim Lee/);
     });
 
     it('counts lateness, an extension and an override, and lists a draft', async () => {
@@ -100,7 +100,7 @@ describe('a course on a real Moodle', () => {
       expect(course.readUpload()).to.deep.equal(readStored('lab1-worksheet-2-graded.csv'));
       expect(await course.reportReal(1, 'lab1-worksheet-2-graded.csv'))
         .to.include('Nobody\'s points moved. 1 item can still').and.not.include('replaces marks');
-      expect(course.readStatus()).to.include('never submitted: 小明 王');
+      expect(course.readStatus()).to.include('never submitted. - 小明 王');
     });
 
     it('keeps the work of a reopened and of a suspended student', async () => {
@@ -110,7 +110,7 @@ describe('a course on a real Moodle', () => {
       expect(graded.map(({student}) => student?.name)).to.include('Max Berger')
         .and.to.include('Sam Pausch');
       expect(course.readUpload()).not.to.have.any.keys('max', 'sam');
-      expect(course.readStatus()).to.match(/still counts[^:]*: Max Berger.*Sam Pausch/)
+      expect(course.readStatus()).to.match(/still counts\. - Sam Pausch[^-]*- Max Berger/)
         .and.not.include('newer submission');
     });
 
@@ -118,7 +118,7 @@ describe('a course on a real Moodle', () => {
       await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
       await course.reportReal(1, 'lab1-worksheet-teacher-new-york.csv');
       expect(course.readStatus()).to.include('the time zone in your Moodle profile')
-        .and.to.include('7.00 -> 8 in lab 1 of Ada Lindqvist');
+        .and.to.include('Ada Lindqvist (ada@uni.example): 7.00 -> 8 in lab 1');
     });
   });
 
@@ -130,7 +130,7 @@ describe('a course on a real Moodle', () => {
         expect(course.readUpload())
           .to.deep.equal({...readStored('lab2-worksheet-2-graded.csv'), sam: '7'});
         expect(printed, 'two did nothing for "Default group"').to.include('1 item can still');
-        expect(course.readStatus()).to.match(/drops the page[^:]*: Default group/);
+        expect(course.readStatus()).to.match(/drops the page[^:]*: feedback\/Default-group/);
         expect(await course.reportReal(2, 'lab2-worksheet-2-graded.csv'))
           .to.include('Nobody\'s points moved').and.not.include('replaces marks');
       });
@@ -143,7 +143,7 @@ describe('a course on a real Moodle', () => {
       await course.gradeReal(2, 'lab2-groups.zip', 'lab2-worksheet-1.csv');
       expect(listLabs()).to.deep.equal(['lab 2']);
       await course.gradeReal(1, 'lab1-after-reopen.zip', 'lab1-worksheet-3-reopened.csv');
-      expect(course.readStatus()).to.match(/all get its points in lab 2: [^.]*小明/);
+      expect(course.readStatus()).to.match(/all get its points in lab 2\. [^:]*- 小明/);
     });
   });
 
@@ -176,9 +176,9 @@ describe('a course on a real Moodle', () => {
       await course.confirmAbsentees(1);
       await course.reportReal(1, 'overridden-worksheet.csv');
       expect(course.readUpload()).to.deep.equal({noor: '0'});
-      expect(course.readStatus()).to.match(/lets nobody change the grade of: Ada.*"Overridden"/);
+      expect(course.readStatus()).to.match(/lets nobody change their grades[^-]*- Ada/);
       await printedBy(() => reportCourse(course.open()));
-      expect(course.readStatus()).not.to.match(/no current worksheet|Overridden/);
+      expect(course.readStatus()).not.to.match(/no current worksheet|lets nobody/);
     });
 
     it('says that marking workflow holds the grades back', async () => {
@@ -208,7 +208,7 @@ describe('a course on a real Moodle', () => {
     it('gives no 0 for a reopened attempt', async () => {
       await course.gradeReal(1, 'reopened.zip', 'reopened-worksheet.csv');
       expect(course.readUpload()).to.include({ada: '5.6', eva: '0'}).and.not.have.property('max');
-      expect(course.readStatus()).to.match(/no 0 yet\. Moodle says "Reopened"[^:]*: Max Berger/);
+      expect(course.readStatus()).to.match(/no 0 yet[^-]*Moodle says "Reopened"[^-]*- Max Berger/);
     });
 
     it('uses up no second attempt where Moodle grants them by itself', async () => {
@@ -227,7 +227,7 @@ describe('a course on a real Moodle', () => {
       await course.confirmAbsentees(1);
       await course.reportReal(1, 'one-group-worksheet-all.csv');
       expect(course.readUpload()).to.include({kim1: '0'}).and.not.have.property('kim2');
-      expect(course.readStatus()).to.include('"Submitted for grading" for: Kim Lee (kim2@');
+      expect(course.readStatus()).to.include('for grading" for these students. - Kim Lee (kim2@');
     });
   });
 });

@@ -9,7 +9,6 @@ import path from 'node:path';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {findAbsentees} from '../../../harness/instructor/commands/missing-work';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import type {Taken} from '../../../harness/instructor/intake/submission';
@@ -17,6 +16,7 @@ import type {SubmissionFound} from '../../../harness/instructor/model/found';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab} from '../grade/run/made-grades';
 import {readLines} from './platform-models';
+import {fullStatusLines} from './status-text';
 import {gradeWithFake, printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const REAL_FOLDER = path.join(__dirname, 'moodle-4.5.6');
@@ -83,7 +83,7 @@ export class MoodleCourse extends TrialCourse {
   }
 
   readStatus(): string {
-    return statusLines(this.open()).join(' ').replace(/\s+/g, ' ');
+    return fullStatusLines(this.open()).join(' ').replace(/\s+/g, ' ');
   }
 }
 

@@ -3,15 +3,15 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {gzip, tarOfFiles} from '../grade/intake/archives';
+import {fullStatus} from './status-text';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const JOURNAL = 'results/journal.jsonl';
 
 describe('a confirmed item', () => {
   let trial: TrialCourse;
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const listCodes = (): readonly string[] =>
     status().match(/(?<=\[|course confirm )[0-9a-f]{6}\b/g) ?? [];
 
@@ -65,9 +65,9 @@ describe('a confirmed item', () => {
       return trial.grade(1, download);
     };
     await grade('hidden', 'Participant_11', 'Participant_12');
-    expect(status()).to.include('refused in lab 1');
+    expect(status()).to.include('refused (withholds lab 1)');
     await printedBy(() => confirmItems(trial.open(), listCodes()));
     await grade('named', 'Ada Lovelace_11', 'Ben Moog_12');
-    expect(status()).not.to.include('refused in lab 1');
+    expect(status()).not.to.include('[not-judged]');
   });
 });

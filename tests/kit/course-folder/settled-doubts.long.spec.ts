@@ -4,17 +4,18 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {listWithCount} from '../../../harness/instructor/exams/counted-points';
 import {submissionsIn} from '../../../harness/instructor/intake/class-folder';
 import {withRoster} from '../../../harness/instructor/people/rosters/roster';
 import {feedbackOf} from '../../../harness/instructor/reports/feedback';
+import {listCodes} from './status-codes';
+import {fullStatus, fullStatusLines} from './status-text';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('in a course,', () => {
   let trial: TrialCourse;
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
 
   beforeEach(() => {
     tickOnEachLook();
@@ -68,7 +69,7 @@ describe('in a course,', () => {
           expect(status()).to.include('only in their endings').and.not.include('not in students');
           fs.rmSync(archive);
           await trial.grade(1, 'lab', options);
-          expect(status()).not.to.match(/only in their endings|refused in/);
+          expect(status()).not.to.match(/only in their endings|: refused/);
         });
       }
     }
@@ -82,7 +83,7 @@ describe('in a course,', () => {
     await trial.grade(1, 'lab', {roster: trial.write('r.csv', 'file,id\ndan,s103')});
     expect(trial.gradebook())
       .to.deep.equal({s100: '8,,,8', s101: '8,,,8', s102: ',,,', s103: ',,,', s104: ',,,'});
-    expect(status()).to.include('2 submissions, refused in lab 1: dan, s102');
+    expect(status()).to.match(/refused \(withholds lab 1\)[^-]*- Dan Roe.* - Cleo Ash/);
   });
 
   it('an older grading keeps its totals until its archives are graded again', async () => {
@@ -93,7 +94,7 @@ describe('in a course,', () => {
     const total = (): number =>
       currentGrades(trial.open()).grades.find(({student}) => student?.id === 's100')!.total;
     expect(total()).to.equal(0);
-    expect(status()).to.include('not in students.csv: s100.zip');
+    expect(status()).to.include('not in students.csv. - s100.zip');
     await trial.grade(1, 'lab');
     expect(total()).to.equal(9);
   });
@@ -148,6 +149,8 @@ describe('in a course,', () => {
   });
 
   describe('a harmless doubt', () => {
+    const REFUSED = 'refused (withholds lab 1)';
+
     async function handIn(name: string, points: number, day: number): Promise<void> {
       trial.handIn(`day${day}/${name}`, points);
       await trial.grade(1, `day${day}`, {at: handedInOn(day)});
@@ -155,8 +158,8 @@ describe('in a course,', () => {
 
     async function confirm(words: string): Promise<void> {
       const before = trial.gradebook();
-      const line = statusLines(trial.open()).find(text => text.includes(words));
-      await printedBy(() => confirmItems(trial.open(), [/\[(\w+)\]/.exec(line!)![1]!]));
+      const line = fullStatusLines(trial.open()).find(text => text.includes(words));
+      await printedBy(() => confirmItems(trial.open(), listCodes(line!).slice(0, 1)));
       expect(status()).not.to.include(words);
       expect(trial.gradebook()).to.deep.equal(before);
     }
@@ -187,12 +190,12 @@ describe('in a course,', () => {
       trial.write('later/s100.rar', 'x');
       await trial.grade(1, 'later', {at: handedInOn(1)});
       expect(trial.gradebook()['s100']).to.equal('8,,,8');
-      await confirm('refused in lab 1');
+      await confirm(REFUSED);
       await trial.grade(1, 'later', {at: handedInOn(1)});
-      expect(status()).not.to.include('refused in lab 1');
+      expect(status()).not.to.include(REFUSED);
       trial.write('latest/s100.rar', 'y');
       await trial.grade(1, 'latest', {at: handedInOn(2)});
-      expect(status()).to.include('refused in lab 1');
+      expect(status()).to.include(REFUSED);
     });
 
     it('is confirmed without settling another one', async () => {
@@ -202,7 +205,7 @@ describe('in a course,', () => {
       trial.write('lab/s100.rar', 'x');
       await trial.grade(1, 'lab', {at: handedInOn(0)});
       await confirm('keeps the total');
-      expect(status()).to.include('refused in lab 1');
+      expect(status()).to.include(REFUSED);
     });
 
     it('is confirmed without a comment for the student', async () => {
@@ -221,7 +224,7 @@ describe('in a course,', () => {
       await handIn('s100', 6, 2);
       await confirm('An earlier submission counts');
       await handIn('s100', 10, 3);
-      expect(status()).not.to.include('another submission');
+      expect(status()).not.to.include('[stale-mark]');
     });
 
     it('about a name on Canvas that looks like a group\'s can be confirmed', async () => {

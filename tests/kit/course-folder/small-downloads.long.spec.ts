@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {compactJournal} from '../../../harness/instructor/commands/compact-journal';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {BRIGHTSPACE} from '../../../harness/instructor/intake/platforms/brightspace';
 import {MOODLE_DOWNLOAD} from '../../../harness/instructor/intake/platforms/moodle';
@@ -16,6 +15,7 @@ import {remarksOn} from '../../../harness/instructor/reports/remarks';
 import {PlatformCourse} from './drawn-arrivals';
 import {PLATFORMS} from './platform-downloads';
 import type {Upload} from './platform-downloads';
+import {fullStatus} from './status-text';
 import {printedBy, tickOnEachLook} from './trial-course';
 import {keepCommandsInProcess} from './trial-routes';
 
@@ -49,7 +49,7 @@ describe('the way in which work arrives', () => {
   });
 
   const give = (...uploads: Upload[]) => course.give({uploads});
-  const status = () => statusLines(course.open()).join('\n');
+  const status = () => fullStatus(course.open());
   const students = () => pointsByStudent(currentGrades(course.open()));
   const studentWith = (word: string) => students().find(({label}) => label.includes(word));
   const totalOf = (word: string) => studentWith(word)?.total;
@@ -200,7 +200,7 @@ describe('the way in which work arrives', () => {
       await give(upload(ADA, 2));
       await course.confirmMissing();
       expect(await give(upload(ADA, 2), upload(BEN, 9))).to.match(/Upload /);
-      expect(status()).to.match(/the best one counts.*puts no grade in doubt/);
+      expect(status()).to.match(/withholds nothing.*the best one counts/);
     });
   });
 
@@ -222,7 +222,7 @@ describe('the way in which work arrives', () => {
       const printed = await give(upload(ADA, 9), wrongUpload(BEN, -10), upload(CLEO, 0));
       expect(printed).to.include('before you upload');
       expect(['ben_l', 'cleo'].map(totalOf)).to.deep.equal([0, 0]);
-      expect(status()).to.match(/no file of their lab.*: benlee_4101 \(lab 1\) \[\w{6}]$/m);
+      expect(status()).to.match(/no file of their lab[^-]*- Ben Lee \(ben_l\): lab 1 \[\w{6}] course/);
     });
 
     it('replaces earlier work if it has a file of another lab of its assignment', async () => {

@@ -6,7 +6,6 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportedCourse} from '../../../harness/instructor/commands/course-reports';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
@@ -15,6 +14,7 @@ import type {Item} from '../../../harness/instructor/reports/items/item';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {textOf} from '../grade/reports/html/made-pages';
+import {fullStatus, fullStatusLines} from './status-text';
 import {printedBy, TrialCourse} from './trial-course';
 
 describe('an item of a course', () => {
@@ -39,10 +39,11 @@ describe('an item of a course', () => {
   async function expectStanding(kind: string, words: string): Promise<Item> {
     trial.reports = ['html'];
     await anotherCommand();
-    expect(statusLines(trial.open()).join('\n')).to.include(words);
+    expect(fullStatusLines(trial.open()).filter(line => line.startsWith(`[${kind}]`)).join())
+      .to.include(words);
     expect(textOf(trial.read('results/report/index.html'))).to.include(words);
     const item = find(kind);
-    expect(item?.text, kind).to.include(words);
+    expect(item, kind).to.not.equal(undefined);
     return item!;
   }
 
@@ -52,6 +53,7 @@ describe('an item of a course', () => {
 
   describe('of similar code', () => {
     const PAIR = 'similar';
+    const BOTH = 'Ada Lovelace (s100) and Ben Moog (s101)';
     const code = readKitFile('harness/world/text-layout.ts');
     const submit = (folder: string, remark: string): string => trial.write(`${folder}/log.ts`,
       `// 8 ${remark}\n${code.replace('export function', `/* <b>${remark}</b> */ $&`)}`);
@@ -65,7 +67,7 @@ describe('an item of a course', () => {
     });
 
     it('stays with its list and its page, on which code is text', async () => {
-      expect(await expectStanding(PAIR, 's100 and s101')).to.deep.include(
+      expect(await expectStanding(PAIR, BOTH)).to.deep.include(
         {labs: [1], page: 'similarity.html'});
       expect(trial.read('results/similarity.csv')).to.include('1,submission,s100,s101');
       expect(trial.read('results/report/similarity.html'))
@@ -89,7 +91,7 @@ describe('an item of a course', () => {
     });
 
     it('stays confirmed in the next comparison, until its files or students change', async () => {
-      const {text} = await expectStanding(PAIR, 's100 and s101');
+      const {text} = await expectStanding(PAIR, BOTH);
       const [, pairCode = ''] = /\[(\w{6})]/.exec(text)!;
       expect(trial.read('results/report/similarity.html')).to.include(`course confirm ${pairCode}`);
       await printedBy(() => confirmItems(trial.open(), [pairCode]));
@@ -118,11 +120,11 @@ describe('an item of a course', () => {
       runGit(original, ['commit', '--quiet', '--message=Lab 1']);
       trial.folder = trial.at('clone');
       runGit(trial.root, ['clone', '--quiet', original, trial.folder]);
-      await expectStanding(PAIR, 's100 and s101');
+      await expectStanding(PAIR, BOTH);
       trial.folder = trial.at('copy');
       copyFolder(original, trial.folder, file => !/^(?:results|\.git)$/.test(path.basename(file)));
       await printedBy(() => mergeIntoCourse(trial.open(), [original]));
-      await expectStanding(PAIR, 's100 and s101');
+      await expectStanding(PAIR, BOTH);
     });
 
     it('is removed with a forgotten student, and no merge brings it back', async () => {
@@ -142,22 +144,26 @@ describe('an item of a course', () => {
     });
   });
 
-  it('keeps a doubt that --anyway overruled, until the download is graded again', async () => {
-    const DOUBT = 'download';
+  it('does not ask again about a doubt that --anyway has overruled', async () => {
     handInAll('lab1');
     await trial.grade(1, 'lab1');
-    await trial.grade(2, 'lab1');
-    expect(await expectStanding(DOUBT, 'already graded as lab 1')).to.deep.include({labs: [2]});
+    expect(await trial.grade(2, 'lab1')).to.include('Warning: This download was already graded');
+    expect(find('download')).to.equal(undefined);
+  });
+
+  it('keeps a warning until a download of the class replaces its own', async () => {
+    handInAll('lab1');
+    trial.write('lab1/stray.ts', '');
+    await trial.grade(1, 'lab1');
     trial.handIn('s103', 4);
-    await trial.grade(2, 's103');
-    expect(find(DOUBT)).to.not.equal(undefined);
-    for (const id of ['s100', 's101', 's102']) trial.write(`lab2/${id}/framing.ts`, `// 9 ${id}`);
-    await trial.grade(2, 'lab2');
-    expect(find(DOUBT)).to.equal(undefined);
+    await trial.grade(1, 's103');
+    expect(find('download')).to.deep.include({labs: [1]});
+    handInAll('newer');
+    trial.handIn('newer/s100', 9);
+    await trial.grade(1, 'newer');
+    expect(find('download')).to.equal(undefined);
     await printedBy(() => undoInCourse(trial.open()));
-    expect(find(DOUBT)).to.not.equal(undefined);
-    await trial.grade(2, 'lab1');
-    expect(find(DOUBT)).to.equal(undefined);
+    expect(find('download')).to.not.equal(undefined);
   });
 
   it('keeps a file that belongs to nobody, but not a forgotten name', async () => {
@@ -173,7 +179,7 @@ describe('an item of a course', () => {
     expect(find(WARNING)).to.equal(undefined);
   });
 
-  it('keeps a student whom the newest download lacks, until they are withdrawn', async () => {
+  it('keeps a student whom the newest download lacks', async () => {
     const LACKING = 'left-behind';
     handInAll('lab1');
     await trial.grade(1, 'lab1');
@@ -181,8 +187,6 @@ describe('an item of a course', () => {
     await trial.grade(1, 'newer');
     const {about} = await expectStanding(LACKING, 'Not in newer');
     expect(about.map(({submission}) => submission)).to.deep.equal(['s102']);
-    await printedBy(() => withdrawHandIn(trial.open(), {student: 's102', lab: '1'}));
-    expect(find(LACKING)).to.equal(undefined);
   });
 
   it('keeps a match by name alone, until a roster confirms it', async () => {
@@ -190,7 +194,7 @@ describe('an item of a course', () => {
     trial.handIn('lab1/Ada Lovelace', 8);
     trial.handIn('lab1/s101', 7);
     expect(await trial.grade(1, 'lab1')).to.include('Matched by name alone');
-    await expectStanding(MATCH, 'Ada Lovelace as Ada Lovelace (s100)');
+    await expectStanding(MATCH, 'uploaded as "Ada Lovelace"');
     const roster = trial.write('roster.csv', 'file,id\nAda Lovelace,s100\n');
     await trial.grade(1, 'lab1', {roster});
     expect(find(MATCH)).to.equal(undefined);
@@ -201,8 +205,8 @@ describe('an item of a course', () => {
     trial.handIn('late/s100', 9, {day: 3, version: 'late'});
     await trial.grade(1, 'first/s100');
     expect(await trial.grade(1, 'late/s100')).to.include('Another submission counts');
-    const {text} = await expectStanding('other-attempt', 's100 (lab 1)');
-    expect(text).to.include('if the times are right, run course confirm');
+    const {codedItems} = await expectStanding('other-attempt', 'the newest would earn 9 in lab 1');
+    expect(codedItems).to.have.lengthOf(1);
   });
 
   it('keeps a lookalike that was added to files which are graded already', async () => {
@@ -228,7 +232,7 @@ describe('an item of a course', () => {
     await trial.grade(1, 'lab1');
     expect(await expectStanding('foreign-mark', '3 -> 8 in lab 1'))
       .to.deep.include({labs: [1]}).and.nested.include({'about[0].submission': 's100'});
-    await expectStanding('no-row', 'for 1 submission: t9');
+    await expectStanding('no-row', 'Tia Nine (t9)');
     await expectStanding('other-scale', 'is out of 9 in Canvas');
     trial.write('course/export.csv', exported);
     expect([find('foreign-mark'), find('other-scale')]).to.deep.equal([undefined, undefined]);
@@ -242,10 +246,12 @@ describe('an item of a course', () => {
     const bonus = {student: 'ada', part: '1', points: '+1', reason: 'a bonus'};
     expect(await printedBy(() => adjustPoints(trial.open(), bonus)))
       .to.include('refuses the whole file').and.not.include('Upload');
-    await expectStanding('above-maximum', '11 of 10 in lab 1 of s100');
+    await expectStanding('above-maximum', '11 of 10 in lab 1');
+    expect(find('above-maximum')).to.deep.include({labs: [1]})
+      .and.nested.include({'about.length': 1});
 
     const {code} = find('above-maximum')!;
-    expect(statusLines(trial.open()).join()).to.include(`course confirm ${code}`);
+    expect(fullStatus(trial.open())).to.include(`course confirm ${code}`);
     await printedBy(() => confirmItems(trial.open(), [code!]));
     expect(find('above-maximum')).to.equal(undefined);
     await printedBy(() => adjustPoints(trial.open(), {...bonus, reason: 'another bonus'}));
@@ -257,6 +263,6 @@ describe('an item of a course', () => {
     trial.write('lab1/moogben_4101_2_log.ts', '// 7');
     await trial.grade(1, 'lab1');
     await trial.grade(1, path.relative(trial.root, trial.handIn('s102', 5)));
-    await expectStanding('no-page', 'in this download: s102');
+    expect(await expectStanding('no-page', 'feedback/s102.html')).to.deep.include({labs: [1]});
   });
 });

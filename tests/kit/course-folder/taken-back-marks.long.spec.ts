@@ -13,7 +13,8 @@ import type {Command, Route} from './trial-uploads';
 const [ADA, BEN, CLEO, EVE] = [0, 1, 2, 4];
 /** With this list, an upload makes a student, and an undo takes her out of the class. */
 const EMPTY_LIST = 'id,name,email\n';
-const LEAVES = 'leaves marks on the platform that totals.csv does not have: ';
+const LEAVES = 'leaves marks on the platform that totals.csv does not have';
+const STAYS = '[marks-stay]';
 
 describe('after an upload,', () => {
   let staff: UploadStaff;
@@ -90,7 +91,7 @@ describe('after an upload,', () => {
         staff.exportAgain();
         await upload(command, CLEO);
         expect(read(CLEO)).to.equal(mark);
-        expect(staff.readStatus()).to.include(`${LEAVES}${shown} in lab 1 of Cleo Ash`);
+        expect(staff.readStatus()).to.include(`${LEAVES}. - Cleo Ash (s102): ${shown} in lab 1`);
       });
     }
 
@@ -99,7 +100,7 @@ describe('after an upload,', () => {
       staff.exportAgain();
       expect(staff.readStatus()).to.include(LEAVES);
       await staff.confirmAll();
-      expect(staff.readStatus()).to.not.include(LEAVES);
+      expect(staff.readStatus()).to.not.include(STAYS);
     });
   });
 
@@ -125,7 +126,7 @@ describe('after an upload,', () => {
       staff.exportAgain();
       await upload('grade', ADA, 2);
       expect(read(ADA)).to.equal('7');
-      expect(staff.readStatus()).to.include(`${LEAVES}7.00 in lab 1 of Ada Lovelace`);
+      expect(staff.readStatus()).to.include(`${LEAVES}. - Ada Lovelace (s100): 7.00 in lab 1`);
     });
 
     it('is replaced by a bare report', async () => {
@@ -163,7 +164,7 @@ describe('after an upload,', () => {
     await upload('grade', BEN);
     await upload('undo');
     expect(read(BEN)).to.equal('5');
-    expect(staff.readStatus()).to.include(`${LEAVES}any uploaded mark in lab 1 of Ben Moog`);
+    expect(staff.readStatus()).to.include(`${LEAVES}. - Ben Moog: any uploaded mark in lab 1`);
   });
 
   describe('a student who had a row in moodle.csv', () => {
@@ -181,20 +182,20 @@ describe('after an upload,', () => {
     });
 
     it('is named once an undo takes him out of the class', async () => {
-      expect(staff.readStatus()).to.not.include(LEAVES);
+      expect(staff.readStatus()).to.not.include(STAYS);
       await run('undo');
       await run('undo');
       expect(staff.trial.read('results/moodle.csv')).to.not.include('Ben');
-      expect(staff.readStatus()).to.include(`${LEAVES}any uploaded mark of ben@school.example`);
+      expect(staff.readStatus()).to.include('leaves their marks in Moodle. - ben@school.example');
       await staff.confirmAll();
-      expect(staff.readStatus()).to.not.include(LEAVES);
+      expect(staff.readStatus()).to.not.include(STAYS);
     });
 
     it('leaves the memory when he is forgotten', async () => {
       expect(listImported()).to.include('ben@');
       await printedBy(() => forgetInCourse(staff.trial.open(), 'ben@school.example'));
       expect(listImported()).to.not.include('ben@');
-      expect(staff.readStatus()).to.not.include(LEAVES);
+      expect(staff.readStatus()).to.not.include(STAYS);
     });
   });
 
@@ -207,7 +208,7 @@ describe('after an upload,', () => {
     staff.trial.write('course/students.csv',
       staff.platform.exportCanvas().replace('Raft,6.50', 'Raft,0.00'));
     await run('extend', ADA);
-    expect(staff.readStatus()).to.match(/Individually.*Ada Lovelace has none; Ben Moog has 6\.5/);
+    expect(staff.readStatus()).to.match(/Individually.*Ada.*: has none - Ben.*: has 6\.5/);
   });
 
   it('moodle.csv has cleared a student and a column that have no points left', async () => {
@@ -221,10 +222,10 @@ describe('after an upload,', () => {
   it('an item names a 0 that the worksheet cannot clear, until Moodle has lost it', async () => {
     await begin('worksheet');
     await run('excuse', CLEO);
-    expect(await run('report')).to.include(`${LEAVES}any uploaded mark in lab 1 of Cleo Ash`);
+    expect(await run('report')).to.include(`${LEAVES}: any uploaded mark in lab 1 of Cleo Ash`);
     staff.exportAgain();
     await upload('report');
-    expect(staff.readStatus()).to.include(`${LEAVES}0.00 in lab 1 of Cleo Ash`);
+    expect(staff.readStatus()).to.include(`${LEAVES}. - Cleo Ash (s102): 0.00 in lab 1`);
     expect(staff.trial.read('results/moodle-worksheet.csv')).to.not.include('Cleo');
     staff.markOnPlatform(CLEO, 'lab 1', '');
     staff.exportAgain();
@@ -261,7 +262,7 @@ describe('in a term with teams,', () => {
     const steps = [download, {type: 'entry for the group', upload: pair}, excuse] as const;
     return withStaff(new TeamStaff({...term, steps}, 'corrected roster'), async staff => {
       await staff.enterTerm();
-      expect(staff.readStatus().join('\n')).to.match(/lack entries.*s101/);
+      expect(staff.readStatus().join('\n')).to.match(/\[unmarked].*group has marks.*Ben Moog/s);
     });
   });
 });

@@ -8,11 +8,11 @@ import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import type {ReportRequest} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {CANVAS_TITLES, Platform} from './platform-models';
 import type {Column} from './platform-models';
+import {fullStatus} from './status-text';
 import {dueOn, emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
 
 export const ROUTES = ['Canvas', 'Canvas with a group', 'moodle.csv', 'worksheet'] as const;
@@ -93,7 +93,7 @@ export class UploadStaff {
   }
 
   readStatus(): string {
-    return statusLines(this.trial.open()).join('\n');
+    return fullStatus(this.trial.open());
   }
 
   async confirmAll(): Promise<string> {

@@ -222,13 +222,13 @@ describe('the remedies for downloads and platforms', () => describeRemedies(FILE
   'cell-refused': [{
     when: 'Canvas has not assigned the work',
     raise: trial => gradeWithMark(trial, 1, 'N/A'),
-    advice: 'Assign the work to them in Canvas',
+    advice: 'In Canvas, assign the work to them',
     follow: trial => exportAgain(trial, 'N/A', ''),
   }, {
     when: 'Moodle has locked the grade',
     settings: ON_MOODLE,
     raise: trial => gradeMoodle(trial, {'Grade can be changed': 'No'}),
-    advice: 'unlock their grades in Moodle',
+    advice: 'unlock their grades, or untick "Overridden"',
     follow: trial => reportMoodle(trial),
   }],
   'foreign-mark': {

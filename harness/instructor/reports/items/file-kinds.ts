@@ -6,7 +6,7 @@
 import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
-const REFRESH = 'Then export the gradebook or the worksheet again, and give it to course report.';
+const REFRESH = 'Then run course report with a new export or worksheet.';
 
 export const FILE_KINDS = {
   'download': {
@@ -141,7 +141,7 @@ export const FILE_KINDS = {
       'For these students it found no row, several rows, or one with another id. Their points ' +
       'would not arrive, or might go to a namesake.',
     choices: [
-      'If the student enrolled after your export, export again, and give that to course report.',
+      'If the student enrolled after your export, export again. Then run: course report',
       'Give her the id or e-mail that the platform has in students.csv, and run: course report',
     ],
     confirmIf: 'the rows are right, or you enter these points yourself',
@@ -181,7 +181,10 @@ export const FILE_KINDS = {
     explanation: 'The file leaves out these students\' points. Canvas skips a student to whom ' +
       'the assignment is not assigned, and Moodle skips a locked or overridden grade. In a ' +
       'reopened attempt, a grade would use up the student\'s new attempt.',
-    choices: [`Assign the work to them in Canvas, or unlock their grades in Moodle. ${REFRESH}`],
+    choices: [
+      `In Canvas, assign the work to them. ${REFRESH}`,
+      `In Moodle's gradebook, unlock their grades, or untick "Overridden". ${REFRESH}`,
+    ],
     confirmIf: 'you have checked these grades on the platform',
     example: 'A tutor typed Ada\'s grade into Moodle\'s gradebook, which overrides it. The ' +
       'worksheet cannot give her 8 points until you untick "Overridden".',
