@@ -84,7 +84,7 @@ function tryUploads(
   const context: ReportContext = {
     ...files, ...findUploads(classGrades, askedLabs), ...confirmationsOf(classGrades),
     policy, kit, tell, memory, canvasLabs: memory.canvasLabs,
-    canvasWork: findCanvasWork(classGrades),
+    canvasWork: findCanvasWork(classGrades), unreached: classGrades.unreached,
   };
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);

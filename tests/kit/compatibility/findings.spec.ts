@@ -1,6 +1,9 @@
 /** Stored findings are read whole. */
 import {expect} from 'chai';
+import fs from 'node:fs';
 import path from 'node:path';
+import {findRosterWarning, withoutTellingNotes} from '../../../harness/instructor/journal/doubts';
+import type {DownloadFinding} from '../../../harness/instructor/journal/doubts';
 import {Findings} from '../../../harness/instructor/reports/findings';
 import {fixture} from './fixtures';
 
@@ -13,4 +16,27 @@ describe('findings of schema 1', () => {
     expect(pair).to.deep.include({labs: [1], other: {name: '2025/zoe', share: 0.5}});
     expect(tests).to.deep.include({doubts: ['The reference solution fails course-two.']});
   });
+});
+
+describe('a stored warning about twelve submissions that a roster lacks', () => {
+  const line = fs.readFileSync(fixture('roster-warning-1', 'doubt.jsonl'), 'utf8');
+  const {finding} = JSON.parse(line) as {finding: DownloadFinding};
+
+  it('has all their names', () => {
+    expect(findRosterWarning(finding)!.names).to.have.lengthOf(12);
+    expect(finding.warnings).to.include(findRosterWarning(finding)!.warning);
+  });
+
+  it('is known by its words if an earlier kit has stored no names', () => {
+    const {notInRoster, ...older} = finding;
+    expect(findRosterWarning(older)!.warning).to.equal(notInRoster!.warning);
+    expect(findRosterWarning(older)!.names).to.include.members(notInRoster!.names.slice(0, 10));
+  });
+
+  for (const name of ['sender-a', 'sender-l']) {
+    it(`loses the name of the forgotten ${name}`, () => {
+      const rest = withoutTellingNotes(finding, text => text === name);
+      expect(JSON.stringify(rest)).not.to.include(name);
+    });
+  }
 });

@@ -312,7 +312,7 @@ describe('a lab\'s files for upload', () => {
 
     it('names no earlier team for a student who has missed the lab', async () => {
       await grade(1);
-      expect(findNoPage(await grade(3, undefined, [0, 2]))).to.equal('Ben Moog');
+      expect(await grade(3, undefined, [0, 2])).to.include('in this download: Ben Moog\n');
     });
   });
 

@@ -101,10 +101,9 @@ describe('a course with tests of its own', () => {
     expect(status, stderr).to.equal(0);
     const told = (): string => fullStatus(trial.open());
     trial.write(HIDDEN, specHolding('1 1'));
-    expect(told()).to.not.include('course release');
+    expect(told()).to.not.include('[release]');
     trial.edit({labs: {1: {points: 10, due: dueOn(3)}}});
-    expect(told())
-      .to.match(/release\): Lab 1 is now due 13 November 2020[^.]*\. \[puts no grade in doubt]$/m);
+    expect(told()).to.match(/^\[release].*withholds nothing\) Lab 1 is now due 13 November 2020/m);
     fs.rmSync(trial.at(HIDDEN));
     trial.write('course/tests/1-log/broken.spec.ts', 'import "./gone";');
     expect(told()).to.match(/No release can be made: .*broken\.spec\.ts cannot be loaded/);

@@ -110,7 +110,7 @@ describe('a course on a real Moodle', () => {
       expect(graded.map(({student}) => student?.name)).to.include('Max Berger')
         .and.to.include('Sam Pausch');
       expect(course.readUpload()).not.to.have.any.keys('max', 'sam');
-      expect(course.readStatus()).to.match(/still counts\. - Sam Pausch[^-]*- Max Berger/)
+      expect(course.readStatus()).to.match(/still counts\. - Max Berger[^-]*- Sam Pausch/)
         .and.not.include('newer submission');
     });
 

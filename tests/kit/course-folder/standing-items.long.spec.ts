@@ -41,7 +41,9 @@ describe('an item of a course', () => {
     await anotherCommand();
     expect(fullStatusLines(trial.open()).filter(line => line.startsWith(`[${kind}]`)).join())
       .to.include(words);
-    expect(textOf(trial.read('results/report/index.html'))).to.include(words);
+    // The page shows a student by her name alone.
+    expect(textOf(trial.read('results/report/index.html')))
+      .to.include(words.replace(/ \([st]\d+\)/g, ''));
     const item = find(kind);
     expect(item, kind).to.not.equal(undefined);
     return item!;

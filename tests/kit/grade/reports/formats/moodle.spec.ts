@@ -32,6 +32,20 @@ function files(
 }
 
 describe('Moodle', () => {
+  it('does not say that a student has left while her upload waits to be graded', () => {
+    const ben = of('ben', {id: '7'});
+    const memory = {
+      hasGiven: () => false, noteMark() {}, noteColumn() {}, noteImported() {},
+      listImported: () => [{id: '7'}], isForgotten: () => false,
+    };
+    const told = [[], [ben]].map(unreached => {
+      const asked = context({memory, unreached});
+      moodle.write([of('ada', {id: '8'})], asked);
+      return asked.told.some(line => line.includes('any uploaded mark of 7'));
+    });
+    expect(told).to.deep.equal([true, false]);
+  });
+
   it('imports grades by email or ID number', () => {
     const {refused: _, ...whole} = WHOLE;
     const {read, told, warned} = files([whole, of('ben', {id: '7'}), of('nobody'),
