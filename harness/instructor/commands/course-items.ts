@@ -22,6 +22,7 @@ import {FINDINGS, Findings} from '../reports/findings';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {findPairItems, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
+import {advisingItem} from '../reports/items/advising-item';
 import {ALL_LABS} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
 import {
@@ -104,9 +105,9 @@ function findUnfinished({waiting, acts}: ClassGrades): readonly Item[] {
 function findDamage(grades: ClassGrades): readonly Item[] {
   const lines = grades.journal?.damaged ?? [];
   const cause = 'These lines of results/journal.jsonl cannot be read, so points may be missing';
-  const what = `${cause} (restore the file, or repeat the commands that they recorded)`;
+  const advice = 'restore the file, or repeat the commands that they recorded';
   const subjects = lines.map(line => ({name: `line ${line}`, shown: `${line}`, labs: ALL_LABS}));
-  return withCause(listingItem(what, subjects, 'record'), cause)
+  return advisingItem({cause, advice}, subjects, 'record')
     .flatMap(item => offerConfirmation(item, {kind: 'damage', facts: lines}, grades));
 }
 

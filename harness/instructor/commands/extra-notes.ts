@@ -20,10 +20,9 @@ import {EXTRAS} from '../model/extras';
 import type {Extra, ExtraKind} from '../model/extras';
 import type {Policy, ExtraPolicy} from '../model/policy';
 import {naming} from '../people/name-list';
+import {advisingItem} from '../reports/items/advising-item';
 import type {Item} from '../reports/items/item';
-import {
-  asHarmless, joinedItem, listingItem, offerConfirmation, withCause,
-} from '../reports/items/make';
+import {asHarmless, joinedItem, offerConfirmation} from '../reports/items/make';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
 export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {
@@ -90,9 +89,9 @@ function findTwofoldNames(kind: ExtraKind, grades: ClassGrades): readonly Item[]
     ({name, detail: `read as the ${meaning}`, shown: `${name} as the ${meaning}`, labs: []}));
   const cause = `In ${grades.run.policy[kind]?.file}, a word names both a student and a ` +
     'submission, so its column decided';
-  const what = `${cause} (write "SUBMISSION / ID" for each student whom you mean)`;
+  const advice = 'write "SUBMISSION / ID" for each student whom you mean';
   const doubt = {kind: 'twofold', facts: [kind, words.map(word => JSON.stringify(word)).sort()]};
-  return withCause(listingItem(what, subjects, 'exam-list'), cause)
+  return advisingItem({cause, advice}, subjects, 'exam-list')
     .flatMap(item => offerConfirmation(item, doubt, grades));
 }
 

@@ -12,9 +12,10 @@ import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
 import type {Grant} from '../points/reach';
+import {advisingItem} from '../reports/items/advising-item';
 import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
-import {listingItem, unlessConfirmed, withCause} from '../reports/items/make';
+import {unlessConfirmed} from '../reports/items/make';
 import {countedChecksum, findRivalUploads} from './rival-uploads';
 
 export function findPartnerItems(grades: ClassGrades): readonly Item[] {
@@ -26,7 +27,7 @@ function findUnnamed(grades: ClassGrades): readonly Item[] {
   const ofTeams = 'An entry in the policy\'s students names a team whose members have changed, ' +
     'and it reaches these students';
   const list = (cause: string, advice: string, subjects: readonly Subject[]): readonly Item[] =>
-    withCause(listingItem(`${cause} (${advice})`, subjects, 'entry-reach'), cause);
+    advisingItem({cause, advice}, subjects, 'entry-reach');
   return [
     ...list(ofPartners,
       'add "alone": true to it, or if it is meant for both, give the partner the same entry',
@@ -83,7 +84,7 @@ function findPartnersApart(grades: ClassGrades): readonly Item[] {
   const advice = 'if that is for both, declare the team, or grade it under a name such as s1+s2';
   const remedy = canConfirm(grades) ? 'If the partner\'s submission is for both, declare the ' +
     'team, or grade it under a name such as s1+s2' : undefined;
-  return withCause(listingItem(`${cause} (${advice})`, subjects, 'other-attempt', remedy), cause);
+  return advisingItem({cause, advice}, subjects, 'other-attempt').map(item => ({...item, remedy}));
 }
 
 /** Lists the co-owners of her counted submission who have other points from work that she lacks. */

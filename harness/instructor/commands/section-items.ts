@@ -9,9 +9,10 @@ import {rosterColumn} from '../inputs/lists/titles';
 import {isInSection, listTutorGroupsOf} from '../people/listed-sections';
 import {isSameSection, isSectionOfPolicy, listGroupsIn} from '../people/section-cells';
 import type {ClassGrades} from '../points/class-grades';
+import {advisingItem} from '../reports/items/advising-item';
 import {ALL_LABS, joinLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
-import {joinedItem, listingItem, withCause} from '../reports/items/make';
+import {joinedItem} from '../reports/items/make';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Item[] {
   const sections = Object.values(policy.sections ?? {});
@@ -26,8 +27,8 @@ export function findLoneSections({run: {policy}, people}: ClassGrades): readonly
       ({shown: `${section} (${submission})`, submission, detail: `in "${section}"`, labs}));
   const cause = 'These tutor groups have only one student and no dates of their own, so they may ' +
     'be misspelled';
-  const what = `${cause} (correct them, or add "NAME": {"labs": {}} to the policy's sections)`;
-  return withCause(listingItem(what, subjects, 'tutor-group'), cause);
+  const advice = 'correct them, or add "NAME": {"labs": {}} to the policy\'s sections';
+  return advisingItem({cause, advice}, subjects, 'tutor-group');
 }
 
 /** Only the first column of tutor groups counts, but the policy may mean another one. */

@@ -18,9 +18,10 @@ import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
+import {advisingItem} from '../reports/items/advising-item';
 import {joinLabs} from '../reports/items/item';
 import type {Item, ItemLabs} from '../reports/items/item';
-import {describeOwners, listingItem, unlessConfirmed, withCause} from '../reports/items/make';
+import {describeOwners, listingItem, unlessConfirmed} from '../reports/items/make';
 
 /** @param moves the lines about the points that the edit moves. */
 export function describeTeamEdit(
@@ -109,8 +110,8 @@ function findOtherOwners(grades: ClassGrades): readonly Item[] {
     return unlessConfirmed(subject, {kind: 'owners', people, facts}, grades);
   });
   const cause = 'Graded with other teams than this course declares';
-  const what = `${cause} (correct the file of teams, or see course status team-differs)`;
-  return withCause(listingItem(what, subjects, 'team-differs'), cause);
+  const advice = 'correct the file of teams, or see course status team-differs';
+  return advisingItem({cause, advice}, subjects, 'team-differs');
 }
 
 /** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */

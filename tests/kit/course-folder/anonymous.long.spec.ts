@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {servedPages} from '../../../harness/instructor/commands/open/served-pages';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
@@ -17,6 +16,7 @@ import {bySize} from '../full-size';
 import {textOf} from '../grade/reports/html/made-pages';
 import {foundLab, foundScenario, madeGrade, madeLab, madeScenario} from '../grade/run/made-grades';
 import {writeWorksheet} from './moodle-worksheet';
+import {fullStatus} from './status-text';
 import {fakePool, handedInOn, NAMES, printedBy, TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, TrialPage} from './trial-page';
 import {refusalOf, TrialSheet} from './trial-sheet';
@@ -62,7 +62,7 @@ async function expectNoName(trial: TrialCourse): Promise<void> {
 describe('an anonymous class', () => {
   let trial: TrialCourse;
   const readPage = (name: string): string => textOf(trial.read(`results/${name}.html`));
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
 
   function startCourse(settings: object = {}): void {
     trial = new TrialCourse(settings);
@@ -166,8 +166,13 @@ describe('an anonymous class', () => {
       for (const upload of ['k4_7004_', 'k4_7005_more-', 'k5_7006_', 'k5_7007_more-']) {
         trial.write(`next/anon_${upload}${NAME}.zip`, NAME);
       }
+      trial.write('next/anon_k6_7008_log.ts', '// 8');
+      await trial.grade(2, 'next');
+      // The warning about a file that was added later quotes its name.
+      trial.write(`next/anon_k6_7009_log ${NAME}.txt`, readKitFile('reference/log.ts'));
       await trial.grade(2, 'next');
       const [one, other] = currentGrades(trial.open()).grades.flatMap(({labs}) => labs)
+        .filter(({lab}) => lab === 1)
         .map(({checksum}) => ({checksum: checksum!, share: 1}));
       const excerpt = {file: `${NAME}.ts`, from: 1, to: 1, code: NAME};
       new Findings(trial.open().resultsFolder).add({
@@ -183,17 +188,18 @@ describe('an anonymous class', () => {
     it('still lists all that needs a look', () => {
       const page = readPage('report/lab-1');
       const headlines = [
-        '3 submissions were refused', '2 submissions do not compile', 'unclear which file counts',
-        'met an error of the grader', 'were not confirmed', 'pasted from the kit',
-        '1 pair shares code',
+        'Not judged: refused', 'does not compile (2)', 'unclear which file counts (2)',
+        'met an error of the grader', 'a pass was not confirmed (2)', 'pasted from the kit (2)',
+        'Unusually similar code',
       ];
       for (const headline of headlines) expect(page).to.include(headline);
-      expect(readPage('report/lab-2')).to.include('1 doubt about the download');
-      expect(status()).to.match(new RegExp(`--anyway.*${NAME}`));
+      expect(readPage('report/lab-2')).to.include('Not judged: refused (2)')
+        .and.include('A part of the download may be misread');
+      expect(status()).to.match(new RegExp(`\\[download].*${NAME}`));
     });
 
     it('shows the items of a list, because the kit wrote them', () => {
-      expect(readPage('report/lab-1')).to.match(/Canvas marks these late.*anon_k1 \(lab 1\)/);
+      expect(readPage('report/lab-1')).to.match(/Canvas marks these late[^.]*\. anon_k1 anon_k2/);
     });
 
     it('keeps what the kit says of earlier labs and of wrong uploads', () => {
@@ -268,7 +274,7 @@ describe('an anonymous class', () => {
       expect(await refusalOf(TrialSheet.write(trial, {section: 'Raft'}, 2)))
         .to.include('lab 2 is anonymous');
       await sheet.set('anon_k21', {'review (of 5)': '4'}).give();
-      expect(status()).to.include('2 students have no mark');
+      expect(status()).to.match(/\[unmarked][^-]* - anon_k22 - anon_k23$/m);
     });
 
     it('and shows who is missing once the names are shown', async () => {

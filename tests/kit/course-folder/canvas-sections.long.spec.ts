@@ -3,15 +3,15 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {unpack} from '../compatibility/archive';
 import {fixture} from '../compatibility/fixtures';
 import {storeWithFormerRules} from './former-rules';
+import {fullStatus, fullStatusLines} from './status-text';
 import {printedBy, TrialCourse} from './trial-course';
 import {refusalOf, TrialSheet} from './trial-sheet';
 
-const MOVES = 'reports: Ann Abel (s1) 4 -> 5.6; Dan Dunn (s4) 4 -> 5.6.';
+const MOVES = 'reports. - Ann Abel (s1): 4 -> 5.6 - Dan Dunn (s4): 4 -> 5.6 Check';
 
 describe('sections that Canvas has joined', () => {
   let trial: TrialCourse;
@@ -29,7 +29,7 @@ describe('sections that Canvas has joined', () => {
 
   const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
   const listItems = (): readonly string[] =>
-    statusLines(trial.open()).filter(line => line.includes('corrected rules'));
+    fullStatusLines(trial.open()).filter(line => line.includes('corrected rules'));
   const confirm = (): Promise<string> =>
     printedBy(() => confirmItems(trial.open(), [/confirm (\w+)/.exec(listItems()[0]!)![1]!]));
   const listSheet = async (section: string): Promise<readonly unknown[]> =>
@@ -40,7 +40,7 @@ describe('sections that Canvas has joined', () => {
     await unpackCourse('6626916c');
     expect(currentGrades(trial.open()).grades.map(({total}) => total))
       .to.deep.equal([5.6, 5.6, 5.6, 5.6]);
-    expect(statusLines(trial.open()).join()).not.to.include('no student of it');
+    expect(fullStatus(trial.open())).not.to.include('no student of it');
   });
 
   it('choose the students of a sheet, unless the policy names the whole', async () => {

@@ -1,7 +1,6 @@
 /** A student hands in late and alone, after sharing a partner's settings. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {findGuessItems} from '../../../harness/instructor/commands/guess-items';
 import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
@@ -10,6 +9,7 @@ import {readLines} from '../../../harness/instructor/journal/journal-lines';
 import {classGradesIn} from '../../../harness/instructor/points/class-grades';
 import {RECORD_FOLDER} from '../../../harness/instructor/reports/own-files';
 import {removeNow} from '../../../harness/system/remove-folder.js';
+import {fullStatus} from './status-text';
 import {dueOn, handedInOn, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('a late submission without the partner', () => {
@@ -90,12 +90,12 @@ describe('a late submission without the partner', () => {
     await handInTogether();
     await handInAlone();
     ageJournal();
-    const status = () => statusLines(course.open()).join('\n');
+    const status = () => fullStatus(course.open());
     expect(status()).not.to.include('corrected rules');
     const rows = 'submission,student id,total\ns100,s100,6\ns101,s101,9\n';
     course.write('course/results/grades.csv', rows);
     removeNow(course.at(`course/results/${RECORD_FOLDER}`));
-    expect(status()).to.include('earlier reports: Ada Lovelace (s100) 6 -> 9. ');
+    expect(status()).to.include('earlier reports. - Ada Lovelace (s100): 6 -> 9 Check');
   });
 
   it('keeps the date of the partner\'s tutor group', async () => {

@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {policyEditedSince} from '../../../harness/instructor/commands/grade-options';
@@ -20,6 +19,7 @@ import {withRoster} from '../../../harness/instructor/people/rosters/roster';
 import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
 import {withOwnNames} from '../../../harness/instructor/points/policy-notes';
 import {useVariables} from '../variables';
+import {fullStatus} from './status-text';
 import {dueOn, handedInOn, printedBy, TrialCourse} from './trial-course';
 
 describe('an input with two readings', () => {
@@ -33,7 +33,7 @@ describe('an input with two readings', () => {
     trial.remove();
   });
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const roster = (...lines: readonly string[]): {roster: string} =>
     ({roster: trial.write('roster.csv', lines.join('\n'))});
   const timeRoster = (time: string, title = 'submitted_at'): {roster: string} =>
@@ -70,7 +70,7 @@ describe('an input with two readings', () => {
         await trial.grade(1, 'first', timeRoster(handedInOn(0)));
         trial.handIn('second/s100', 10, {day: 9});
         await trial.grade(lab, 'second', timeRoster(handedInOn(0)));
-        expect(status()).to.include(REUSED).and.include(`s100 (lab ${lab}, 10 November`);
+        expect(status()).to.include(REUSED).and.include(`(s100): lab ${lab}, 10 November`);
         await trial.grade(lab, 'second', timeRoster(handedInOn(1)));
         expect(status()).not.to.include(REUSED);
       });
@@ -80,8 +80,8 @@ describe('an input with two readings', () => {
       for (const lab of [1, 2]) await trial.grade(lab, 'first', {at: handedInOn(0)});
       const {checksum} = gradeFor('s100').labs[0]!;
       trial.handIn('repaired/s100', 10);
-      await trial.grade(1, 'repaired', {at: handedInOn(0)});
-      const advice = status();
+      const advice = await trial.grade(1, 'repaired', {at: handedInOn(0)});
+      expect(status()).to.include(REUSED);
       await printedBy(() => withdrawHandIn(trial.open(), {student: 's100', lab: '1', checksum}));
       expect(status()).not.to.include(REUSED);
       expect(advice).to.include('withdraw the earlier');
@@ -219,7 +219,7 @@ describe('an input with two readings', () => {
       writeClass('id,section', 's1,tuesday', 's2,Teusday', 's3,Monday', 's4,MONDAY', 's5,');
       expect(status()).not.to.include('misspelled');
       trial.edit({sections});
-      expect(status()).to.match(/misspelled.*\): Teusday \(s2\)$/m);
+      expect(status()).to.match(/misspelled\. - s2: in "Teusday"$/m);
       trial.edit({sections: {...sections, Teusday: {labs: {}}}});
       expect(status()).not.to.include('misspelled');
     });
@@ -248,12 +248,12 @@ describe('an input with two readings', () => {
       await gradeKimAndAl('s1,Kim Lee,kim', 's2,Kim Lee,', 's3,Al Bo,al');
       await trial.confirmMissing();
       expect(trial.read('results/canvas.csv')).to.include('s2,k2,Raft,0');
-      expect(status()).to.include('no row, or more than one, for 1 submission: kim');
+      expect(status()).to.include('no row for them, or more than one. - Kim Lee (s1) course');
     });
 
     it('lists a row with the right name and another id', async () => {
       await gradeKimAndAl('s1,Kim Lee,kim', 's3,Al Bo,al');
-      expect(status()).to.include('(make the lists agree): kim as Lee, Kim');
+      expect(status()).to.match(/namesake.* - Kim Lee \(s1\): in the row of Lee, Kim/);
     });
 
     it('goes by names if the gradebook has another kind of id', async () => {
@@ -267,7 +267,7 @@ describe('an input with two readings', () => {
     it('lists a student who is written twice', () => {
       const students = '"students": {"s100": {"excusedDays": 3}, "s100": {"excused": [2]}},';
       trial.write('course/course.json', trial.read('course.json').replace('{', `{${students}`));
-      expect(status()).to.include('only the last one counts (join them): students.s100');
+      expect(status()).to.include('only the last one counts. - students.s100');
     });
 
     it('takes neither a text nor another object for a repeated name', () => {
@@ -286,7 +286,7 @@ describe('an input with two readings', () => {
         trial.handIn(`lab${lab}/${name}`, lab);
         await trial.grade(lab, `lab${lab}`, roster('file,id', `${name},s100`));
       }
-      expect(status()).to.match(/overrules these \(join them\): ben@school.example$/m);
+      expect(status()).to.match(/overrules these\. - ben@school.example$/m);
       expect(gradeFor('s100')).to.deep.include({excused: [3], daysLeft: 2});
     });
 
@@ -386,7 +386,7 @@ describe('an input with two readings', () => {
 
     it('is listed until it is undone, if two students have those files', async () => {
       await adjustAndReveal(8);
-      expect(status()).to.include('under the real names): anon_A1');
+      expect(status()).to.match(/\[ownerless].* - anon_A1$/m);
       await printedBy(() => undoInCourse(trial.open(), 2));
       expect(status()).not.to.include('anon_A1');
     });
@@ -398,7 +398,8 @@ describe('an input with two readings', () => {
       ['14', '15', '16', '2', '3', '4', '5'].join('\n'));
     for (const name of ['anna-lee', '14-2', '15-16', '3+4', '5']) trial.handIn(`first/${name}`, 8);
     await trial.grade(1, 'first');
-    expect(status()).to.match(/by name alone .*: 14-2 as 14, 2, anna-lee as 11, 12 \[to accept/);
+    expect(status()).to.include('by name alone. - 14: uploaded as "14-2" - 2: uploaded as "14-2" ' +
+      '- 11: uploaded as "anna-lee" - 12: uploaded as "anna-lee" course confirm');
   });
 
   it('lists the lines of an exam that contradict each other or the header', () => {
@@ -409,7 +410,7 @@ describe('an input with two readings', () => {
     trial.edit({quiz: {points: 8}});
     expect(status()).to.include('s100 and ada@school.example are one student')
       .and.include('the line of cleo@school.example also names s101')
-      .and.match(/two cells\): s103\. Correct or complete that list/)
+      .and.match(/two cells\): s103\. course confirm/)
       .and.not.include('eve@');
   });
 

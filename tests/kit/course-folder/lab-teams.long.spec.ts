@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {fullStatus} from './status-text';
 import {emailOf, handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const IN_FEBRUARY = '2021-02-01T12:00:00+01:00';
@@ -28,7 +28,7 @@ describe('a lab that a declared team has not handed in', () => {
     trial.remove();
   });
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const listZeros = (): readonly string[] => Object.entries(trial.gradebook())
     .flatMap(([id, cells]) => (cells.split(',')[1] === '0' ? id : [])).sort();
 
@@ -65,6 +65,6 @@ describe('a lab that a declared team has not handed in', () => {
 
   it('has its members listed for excused days under a name that others had before', async () => {
     await edit({students: {Red: {excusedDays: 2}}});
-    expect(status()).to.match(/members have changed.*\(s101\) \(the excused days of Red\)/);
+    expect(status()).to.match(/members have changed.*\(s101\): the excused days of Red/);
   });
 });

@@ -7,9 +7,9 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {clearReports} from '../../../harness/instructor/reports/reports';
+import {fullStatus} from './status-text';
 import {emailOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 type Work = () => Promise<unknown>;
@@ -152,7 +152,7 @@ describe('a course in two clones', () => {
   });
 
   function confirm(): Promise<string> {
-    const [code] = /(?<=course confirm )[0-9a-f]{6}/.exec(statusLines(trial.open()).join('\n'))!;
+    const [code] = /(?<=course confirm )[0-9a-f]{6}/.exec(fullStatus(trial.open()))!;
     return printedBy(() => confirmItems(trial.open(), [code]));
   }
 

@@ -2,10 +2,11 @@
 import {expect} from 'chai';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {readKitFile} from '../../../harness/parts/kit-files';
 import {textOf} from '../grade/reports/html/made-pages';
+import {fullStatus} from './status-text';
 import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
 import {COMMENT, expectSaved, TrialPage} from './trial-page';
 
@@ -69,16 +70,18 @@ describe('Moodle hides names', () => {
       await grade(GERMAN);
       expect(GERMAN.filter(showsCode)).to.deep.equal([]);
       expect(readLabPage()).to.include('of 3 students').and.not.include(NAMES[0]);
-      expect(statusLines(trial.open()).join()).to.include('anonymous').and.not.include('--roster');
+      expect(fullStatus(trial.open())).to.include('anonymous').and.not.include('--roster');
       expect(trial.read(`results/feedback/${fullName(GERMAN[0]!)}.html`)).to.include(SIGNATURE);
     });
 
     it('so the class page quotes no file of theirs', async () => {
-      for (const who of GERMAN) {
-        for (const n of [1, 2]) trial.write(`in/${fullName(who)}_${SIGNATURE}${n}.zip`, who);
-      }
+      for (const who of GERMAN) trial.handIn(`in/${fullName(who)}`, 8);
       await trial.grade(1, 'in');
-      expect(statusLines(trial.open()).join()).to.include(SIGNATURE);
+      // The warning about a file that was added later quotes its name.
+      const log = readKitFile('reference/log.ts');
+      for (const who of GERMAN) trial.write(`in/${fullName(who)}/log ${SIGNATURE}.txt`, log);
+      await trial.grade(1, 'in');
+      expect(fullStatus(trial.open())).to.include(SIGNATURE);
       expect(readLabPage()).not.to.include(SIGNATURE);
     });
 
@@ -120,7 +123,7 @@ describe('Moodle hides names', () => {
       expect(GROUPS.filter(showsCode)).to.deep.equal([]);
       expect(readLabPage()).not.to.include(NAMES[0]);
       expect(currentGrades(trial.open()).grades.filter(({missed}) => missed)).to.deep.equal([]);
-      expect(statusLines(trial.open()).join()).not.to.include('--roster');
+      expect(fullStatus(trial.open())).not.to.include('--roster');
       expect(trial.read('results/moodle-worksheet.csv')).to.match(/501,9,.*502,9,.*503,8,/s);
     });
 

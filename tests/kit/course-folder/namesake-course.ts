@@ -1,8 +1,8 @@
 /** A course without due dates, whose class list may have two students called Kim Lee. */
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {fullStatus} from './status-text';
 import {printedBy, TrialCourse} from './trial-course';
 
 export const KIM = 's1,Kim Lee,kim@school.example';
@@ -20,7 +20,7 @@ export class NamesakeCourse extends TrialCourse {
 
   /** Returns the status as one line. */
   readStatus(): string {
-    return statusLines(this.open()).join('\n').replace(/\s+/g, ' ');
+    return fullStatus(this.open()).replace(/\s+/g, ' ');
   }
 
   report(): Promise<string> {

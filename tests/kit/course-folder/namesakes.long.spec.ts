@@ -52,7 +52,8 @@ describe('namesakes in a course', () => {
       expect(trial.listTotals('s1')).to.deep.equal([0]);
       expect(await trial.report())
         .to.match(/s1 .*an upload of this name waits/);
-      expect(trial.readStatus()).to.include(LEFT).and.not.match(/Several students|Add them there/);
+      expect(trial.readStatus()).to.include(LEFT)
+        .and.not.match(/Several students|not in students.csv/);
       const [, code] = /same name was taken.*?course confirm (\w{6})/.exec(trial.readStatus())!;
       await printedBy(() => confirmItems(trial.open(), [code!]));
       expect(trial.listTotals('s1')).to.deep.equal([8]);
@@ -69,8 +70,8 @@ describe('namesakes in a course', () => {
   for (const upload of [UPLOAD, 'Kim Lee']) {
     it(`are told apart by a roster that has only the line for ${upload}`, async () => {
       await gradeWith([KIM, ADA, NAMESAKE], upload);
-      expect(trial.readStatus()).to.match(/Several students.*Repeat course grade, and give/)
-        .and.not.include('Add them there');
+      expect(trial.readStatus()).to.match(/\[unknown-sender].*Several students/)
+        .and.not.include('not in students.csv');
       await trial.grade(1, 'lab1', {roster: trial.write('roster.csv', `file,id\n${upload},s3\n`)});
       expect(trial.listTotals('s1', 's2', 's3')).to.deep.equal([0, 6, 8]);
       expect(trial.readStatus()).not.to.match(/Several students|not in the roster/);

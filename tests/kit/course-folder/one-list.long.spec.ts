@@ -5,12 +5,12 @@ import path from 'node:path';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {fullStatus} from './status-text';
 import {handedInOn, idOf, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('the list of a course', () => {
   let trial: TrialCourse;
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
   const confirm = (code: string): Promise<string> =>
     printedBy(() => confirmItems(trial.open(), [code]));
   const adjust = (student: string, part: string, points: string, reason = 'oral') =>
@@ -25,9 +25,9 @@ describe('the list of a course', () => {
     trial.remove();
   });
 
-  /** A code is listed as often as it is shown. */
+  /** A code is listed as often as it is offered. */
   function listCodes(): readonly string[] {
-    return status().match(/(?<=\[|course confirm )[0-9a-f]{6}\b/g) ?? [];
+    return status().match(/(?<=course confirm )[0-9a-f]{6}\b/g) ?? [];
   }
 
   function editFile(name: string, edit: (text: string) => string): void {
@@ -53,7 +53,7 @@ describe('the list of a course', () => {
 
   async function confirmAll(): Promise<string> {
     let printed = '';
-    for (const code of new Set(listCodes())) printed = await confirm(code);
+    for (const code of listCodes()) printed = await confirm(code);
     return printed;
   }
 
@@ -61,7 +61,8 @@ describe('the list of a course', () => {
     await gradeDoubtfulLab();
     takeOffList('s104');
     const codes = listCodes();
-    expect(status()).to.match(/s102 \[\w{6}\], s103 \[\w{6}\]/).and.include('Canvas marks these');
+    expect(status()).to.match(/\(s102\): .* \[\w{6}] - Dan Roe \(s103\): .* \[\w{6}]/)
+      .and.include('Canvas marks these');
     for (const [position, code] of codes.entries()) {
       await confirm(code);
       expect(listCodes(), code).to.deep.equal(codes.slice(position + 1));
@@ -77,7 +78,7 @@ describe('the list of a course', () => {
     await adjust('s102', '1', '+1', 'checked 217b55');
     trial.write('course/results/journal.jsonl',
       trial.read('results/journal.jsonl').replace(/"schema":13(?=.*217b55)/, '"schema":9'));
-    expect(status()).to.match(/s103 \[\w{6}\]/).and.not.match(/s102 \[\w{6}\]/);
+    expect(status()).to.match(/\[override].*s103/).and.not.match(/\[override].*s102/);
   });
 
   it('gets no confirmed item back by a step in another lab', async () => {
@@ -92,7 +93,7 @@ describe('the list of a course', () => {
     for (const step of steps) {
       await step();
       // The first line gives the sizes of each lab's teams.
-      expect(status().replace(/.*/, '')).not.to.match(/\blab 1\b|refused in/);
+      expect(status().replace(/.*/, '')).not.to.match(/\blab 1\b|Lab 1: not ready|\[not-judged]/);
     }
   });
 
@@ -118,7 +119,7 @@ describe('the list of a course', () => {
     await trial.grade(1, 'canvas');
     await confirmAll();
     await trial.grade(2, 'canvas');
-    expect(status()).to.match(/Canvas marks these.*\(lab 2\)/).and.not.include('(lab 1)');
+    expect(status()).to.match(/\[guessed-time].*lab 2/).and.not.match(/\[guessed-time].*lab 1/);
   });
 
   it('asks again if a student who was said to have left hands in another lab', async () => {

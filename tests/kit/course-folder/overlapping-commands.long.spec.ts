@@ -4,10 +4,10 @@ import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {areReportsBehind} from '../../../harness/instructor/reports/report-stamp';
+import {fullStatus} from './status-text';
 import {dueOn, gradeWithFake, printedBy, TrialCourse} from './trial-course';
 import {refusalOf} from './trial-sheet';
 
@@ -73,8 +73,8 @@ describe('a command that another one overtakes', () => {
     const slow = printedBy(() => gradeCourse(course, request, setup => gradeWithFake(setup)));
     expect(await refusalOf(slow)).to.include('changed while this command ran');
     expect(trial.gradebook()).to.include({s101: '9,,,9', s200: ',,,'});
-    expect(statusLines(trial.open()).join()).to.include('Kim New (s200)');
-    expect(statusLines(trial.open()).join()).not.to.include('older than your edits');
+    expect(fullStatus(trial.open())).to.include('Kim New (s200)');
+    expect(fullStatus(trial.open())).not.to.include('older than your edits');
   });
 
   it('leaves out its own change if that was undone meanwhile', async () => {

@@ -3,11 +3,11 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {fullStatus} from './status-text';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const OVERRIDE = {override: {points: 3, why: 'oral exam'}};
@@ -25,7 +25,7 @@ describe('the reach of a setting', () => {
     course.remove();
   });
 
-  const status = () => statusLines(course.open()).join('\n');
+  const status = () => fullStatus(course.open());
   const students = () => pointsByStudent(currentGrades(course.open()))
     .toSorted((a, b) => a.label.localeCompare(b.label, 'en')).slice(0, 3);
   const totals = () => students().map(({total}) => total);
@@ -70,7 +70,7 @@ describe('the reach of a setting', () => {
     it('includes the partner, who is listed until she has the entry too', () => {
       course.edit({students: {s100: OVERRIDE}});
       expect(totals()).to.deep.equal([3, 3, undefined]);
-      expect(status()).to.match(/also reaches .*: Ben Moog \(s101\) \(the override of s100\)/);
+      expect(status()).to.match(/also reaches .* Ben Moog \(s101\): the override of s100/);
       course.edit({students: {s100: OVERRIDE, s101: OVERRIDE}});
       expect(status()).not.to.include('also reaches');
     });
@@ -107,7 +107,7 @@ describe('the reach of a setting', () => {
       expect(status()).not.to.include('members have changed');
       course.edit({students: {team1: OVERRIDE}});
       expect(totals()).to.deep.equal([3, 10, 3]);
-      expect(status()).to.match(/members have changed.*Cleo Ash \(s102\) \(the override of team1/);
+      expect(status()).to.match(/members have changed.*Cleo Ash \(s102\): the override of team1/);
     });
 
     it('is the roster\'s team if that has handed in nothing', async () => {
@@ -188,9 +188,9 @@ describe('the reach of a setting', () => {
     await grade(1, {'s100+s101': 4}, undefined, -1);
     const listed = 'Ben Moog (s101) has 4 in lab 1, and Ada Lovelace (s100) has 9';
     expect(await grade(1, {s100: 9})).to.include(listed).and.include('before you upload');
-    expect(status()).to.include(listed);
+    expect(status()).to.include(listed.replace(' has 4', ': has 4'));
     await confirm();
-    expect(status()).not.to.include(listed);
+    expect(status()).not.to.include('[other-attempt]');
   });
 
   it('does not take partners whose rows are renamed for gone', async () => {
@@ -233,7 +233,7 @@ describe('the reach of a setting', () => {
       await grade(1, {s100: 5, s101: 5}, undefined, -1);
       expect(status()).not.to.include('different work');
       await grade(1, {s101: 9});
-      expect(status()).to.match(/different work.*puts no grade in doubt/);
+      expect(status()).to.match(/withholds nothing.*different work/);
       expect(totals()).to.deep.equal([9, 9, undefined]);
     });
   });

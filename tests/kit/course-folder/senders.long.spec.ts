@@ -5,12 +5,13 @@ import fs from 'node:fs';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import {textOf} from '../grade/reports/html/made-pages';
+import {listCodes} from './status-codes';
+import {fullStatus} from './status-text';
 import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
 import {ADJUSTMENT, COMMENT, expectSaved, TrialPage} from './trial-page';
 
@@ -36,7 +37,9 @@ describe('a sender', () => {
     return trial.grade(lab, `lab${lab}`);
   }
 
-  const status = (): string => statusLines(trial.open()).join('\n');
+  const status = (): string => fullStatus(trial.open());
+  const listUnmarked = (): readonly string[] =>
+    /\[unmarked](.*?)course confirm/.exec(status())![1]!.match(/s\d{3}/g)!;
   const readCounts = (): readonly string[] => status().split('\n\n').slice(0, 2);
   const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
   const readPage = (name: string): string => textOf(trial.read(`results/${name}.html`));
@@ -80,7 +83,7 @@ describe('a sender', () => {
       await report();
       expect(readPage('report/lab-1')).to.include('5 students The code fails')
         .and.include('cost 15 points').and.match(/Item 1 .1 Untidy/);
-      expect(status()).to.include('4 students are not marked');
+      expect(listUnmarked()).to.deep.equal(['s101', 's102', 's103', 's104']);
       expect(page.describe().mistakes[0]!.studentCount).to.equal(5);
       const [file] = fs.readdirSync(`${trial.folder}/results/report/mistakes`);
       expect(textOf(trial.read(`results/report/mistakes/${file}`)))
@@ -243,13 +246,13 @@ describe('a sender', () => {
       await trial.grade(1, 'hidden', {moodle: writeWorksheet()});
       expectSaved(new TrialPage(trial)
         .add(onMoodle('Participant_601'), COMMENT, {value: 'Untidy', points: '-1'}));
-      const [, code] = /not marked.*?confirm\s+(\w{6})/s.exec(status())!;
+      const [, code] = /\[unmarked].*?confirm (\w{6})/.exec(status())!;
       await printedBy(() => confirmItems(trial.open(), [code!]));
       await trial.grade(1, 'named', {moodle: writeWorksheet({hasNames: true})});
-      expect(status()).not.to.include('not marked');
+      expect(status()).not.to.include('[unmarked]');
       trial.handIn('s101', 9, {day: 1});
       await trial.grade(1, 's101', {at: '2020-11-10 11:59'});
-      expect(status()).to.include('4 students are not marked');
+      expect(listUnmarked()).to.have.length(4);
     });
 
     for (const points of ['+1', '0']) {
@@ -329,16 +332,16 @@ describe('a sender', () => {
           begin({late: {}});
           trial.judge = ({texts}) => ({files: [...texts.keys()]});
           const [hidden, named] = nameUploads(1);
-          const listCodes = (who: string): readonly string[] =>
-            status().match(new RegExp(`(?<=${who}[^[,;:]* \\[)\\w{6}(?=])`, 'g')) ?? [];
+          const listOwnCodes = (): readonly string[] =>
+            listCodes(status().match(/\[not-judged].*/g)?.join() ?? '');
           trial.write(`hidden/${hidden![1]}`, bytes);
           trial.write(`named/${named![1]}`, bytes);
           const at = '2020-11-10 11:00';
           await trial.grade(1, 'hidden', {at});
-          expect(listCodes(hidden![0])).not.to.have.length(0);
-          await printedBy(() => confirmItems(trial.open(), listCodes(hidden![0])));
+          expect(listOwnCodes()).not.to.have.length(0);
+          await printedBy(() => confirmItems(trial.open(), listOwnCodes()));
           await trial.grade(1, 'named', {at});
-          expect(listCodes(named![0])).to.deep.equal([]);
+          expect(listOwnCodes()).to.deep.equal([]);
           expect(status()).not.to.include(hidden![0]);
         });
       }

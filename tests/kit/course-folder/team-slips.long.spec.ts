@@ -1,7 +1,7 @@
 /** A likely slip in a typed file of teams is listed with its line, and changes no team. */
 import {expect} from 'chai';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {fullStatusLines} from './status-text';
 import {printedBy, SAYING_YES, TrialCourse} from './trial-course';
 
 const PAIR = 'id,team\ns100,Otters\ns101,Otters\n';
@@ -14,7 +14,7 @@ describe('a slip in a file of teams', () => {
   afterEach(() => course.remove());
 
   const listSlips = (): string =>
-    statusLines(course.open()).filter(line => line.includes('pairs.csv')).join('\n');
+    fullStatusLines(course.open()).filter(line => line.includes('pairs.csv')).join('\n');
 
   /** Only s100 and s102 hand in. */
   function gradeWith(teams: string): Promise<string> {
@@ -36,7 +36,7 @@ describe('a slip in a file of teams', () => {
   for (const [teams, text] of slips) {
     it(`withholds "Upload" until it is confirmed: ${text}`, async () => {
       expect(await gradeWith(teams)).not.to.include('Upload ');
-      expect(listSlips()).to.include(text);
+      expect(listSlips().replace(', labs 1, 2, 3', '')).to.include(text);
       const codes = listSlips().match(/(?<=\[)[0-9a-f]{6}(?=\])/g) ?? [];
       expect(codes).to.have.length(1);
       await printedBy(() => confirmItems(course.open(), codes));
@@ -66,7 +66,7 @@ describe('a slip in a file of teams', () => {
 
   it('shows in the sizes on the first line of the status', () => {
     course.write('course/pairs.csv', `${PAIR}s102,rest\ns103,rest\ns104,rest\n`);
-    expect(statusLines(course.open())[0])
+    expect(fullStatusLines(course.open())[0])
       .to.equal('course: 5 students; labs 1-3: 1 team of 2, 1 team of 3');
   });
 });
