@@ -109,7 +109,8 @@ describe('the states of a row in Moodle\'s worksheet', () => {
 
   it('gives a reopened student no 0 with that of a student who has no row', async () => {
     await trial.gradeReal(1, 'reopened.zip', 'reopened-worksheet.csv');
-    const [, code] = /no row with [^-]*e-mail[^-]*- Sam .*?confirm (\w+)/.exec(trial.readStatus()) ?? [];
+    const [, code] =
+      /no row with [^-]*e-mail[^-]*- Sam .*?confirm (\w+)/.exec(trial.readStatus()) ?? [];
     await printedBy(() => confirmItems(trial.open(), [code!]));
     expect(trial.readStatus()).to.match(/no 0 yet[^-]*- Max Berger[^:]*earlier attempt[^:]*--at/)
       .and.not.to.include('has no row');
