@@ -21,7 +21,7 @@ import type {Item} from '../reports/items/item';
 import {summarizeItem} from '../reports/items/item-lines';
 import {nameSubjects} from '../reports/items/subject-names';
 import {isNote, listDoubts} from '../reports/items/withholding';
-import {describeLabs, narrowToLab} from '../reports/items/wording';
+import {describeLabs, narrowToLab, sortItems} from '../reports/items/wording';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import {reportingOptionsFor} from './course-reports';
 import {setUpReporting} from './grade-reporting';
@@ -54,7 +54,7 @@ function describeItems(status: Status): readonly string[] {
   const {grades, items, pending, notes} = status;
   const name = nameSubjects(grades);
   const list = (some: readonly Item[]): readonly string[] =>
-    some.flatMap(item => summarizeItem(item, name));
+    sortItems(some).flatMap(item => summarizeItem(item, name));
   const doubts = items.filter(item => !isNote(item));
   const ofCourse = doubts.filter(({labs}) => labs === ALL_LABS);
   const ofColumns = doubts.filter(({labs}) => labs !== ALL_LABS && labs.length === 0);

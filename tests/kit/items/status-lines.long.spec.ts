@@ -80,6 +80,12 @@ describe('course status', () => {
     expect(() => status(code)).to.throw(`no open item has the code "${code}"`);
   });
 
+  it('puts an unknown sender before the zeros that may be hers, and warns there', async () => {
+    await grade(1, [...EVERYBODY.slice(1), 'homework']);
+    expect(listKinds(status()).slice(0, 2)).to.deep.equal(['unknown-sender', 'no-zero']);
+    expect(status('no-zero')).to.include('course status unknown-sender');
+  });
+
   it('shows only one student for her own code', async () => {
     for (const id of ['s100', 's101']) trial.write(`lab1/${id}/report.pdf`, '%PDF-1.4');
     await grade(1, EVERYBODY.slice(2));

@@ -31,6 +31,13 @@ export function headlineOf(item: Topic): string {
   return fillRow(ITEM_KINDS[item.kind].headline, item);
 }
 
+/** Sorts by lab. An item that can change anybody comes first, because it may end the others. */
+export function sortItems(items: readonly Item[]): readonly Item[] {
+  const rankLab = ({labs}: Item): number => (labs === ALL_LABS ? -1 : labs[0] ?? Number.MAX_VALUE);
+  const rankKind = ({kind}: Item): number => Number(ITEM_KINDS[kind].withholds !== 'labs');
+  return items.toSorted((a, b) => rankLab(a) - rankLab(b) || rankKind(a) - rankKind(b));
+}
+
 export function findNextCommand(item: Item): string {
   const {next} = ITEM_KINDS[item.kind];
   const lacksLab = next.includes('{lab}') && namedLabs(item.labs).length !== 1;

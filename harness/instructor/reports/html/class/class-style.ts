@@ -58,7 +58,8 @@ const BOXES = `
 .box h2, .answers .box h2 { margin: 0 0 2px; color: inherit; font-size: 15px; letter-spacing: 0;
   text-transform: none; }
 .box h3 { margin: 8px 0 2px; font-size: 14px; }
-.box summary { padding: 1px 0; }
+.box summary { padding: 1px 0; text-indent: 1.1em hanging; }
+.box code { display: inline-block; }
 .box :is(p, ul) { margin: 4px 0; font-size: 14px; }
 .box ul { padding-left: 18px; }
 .box li { min-height: 24px; }

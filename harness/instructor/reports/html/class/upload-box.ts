@@ -11,7 +11,7 @@ import {ITEM_KINDS} from '../../items/kinds';
 import {isNote} from '../../items/withholding';
 import {
   asSentence, describeLabs, fillRow, findExplainCommand, headlineOf, listCauses, listChoices,
-  narrowToLab,
+  narrowToLab, sortItems,
 } from '../../items/wording';
 import {linkTo} from '../class-view';
 import type {ClassView, Entry} from '../class-view';
@@ -21,6 +21,7 @@ import type {ClassScope} from './class-page';
 
 const NAMED_MAX = 200;
 const HEADLINE_LENGTH_MAX = 80;
+const NAME_LENGTH_MAX = 80;
 const DETAIL_LENGTH_MAX = 240;
 const CAUSE_LENGTH_MAX = 1000;
 
@@ -34,7 +35,7 @@ interface Setting {
 export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
   const entriesByName = new Map(view.entries.map(entry => [entry.grade.submission, entry]));
   const setting = {entriesByName, lab, isCourse: view.courseName !== undefined};
-  const own = view.items.flatMap(item => chooseForLab(item, lab));
+  const own = sortItems(view.items.flatMap(item => chooseForLab(item, lab)));
   const draw = (items: readonly Item[]): Content => items.map(item => drawItem(item, setting));
   const notes = own.filter(isNote);
   const list = [
@@ -69,10 +70,11 @@ function drawItem(item: Item, setting: Setting): Content {
   const {labs, about, remedy, page} = item;
   const isElsewhere = namedLabs(labs).some(lab => lab !== setting.lab);
   const count = new Set(about.map(subject => subject.name ?? subject.submission)).size;
+  const which = count > 1 ? count : about[0]?.name && brief(about[0].name, NAME_LENGTH_MAX);
   const place = isElsewhere ? `${describeLabs(labs)}: ` : '';
   const headline = (place + brief(headlineOf(item), HEADLINE_LENGTH_MAX))
     .replace(/^[a-z](?![\w-]*\.[a-z])/, letter => letter.toUpperCase());
-  return html`<details><summary>${headline}${count > 1 ? ` (${count})` : ''}</summary>${[
+  return html`<details><summary>${headline}${which === undefined ? '' : ` (${which})`}</summary>${[
     chooseCauses(item, setting).map(cause => html`<p>${brief(cause, CAUSE_LENGTH_MAX)}</p>`),
     drawSubjects(item, setting),
     remedy === undefined ? NOTHING : html`<p>${asSentence(remedy)}</p>`,
@@ -89,7 +91,8 @@ function chooseCauses(item: Item, {isCourse}: Setting): readonly string[] {
 }
 
 function drawChoices(item: Item): Content {
-  const choices = listChoices(item.kind, [item]).map(choice => html`<li>${asSentence(choice)}</li>`);
+  const choices = listChoices(item.kind, [item])
+    .map(choice => html`<li>${asSentence(choice)}</li>`);
   return html`<p>${fillRow(ITEM_KINDS[item.kind].explanation, item)}</p><ul>${choices}</ul>
 <p>For all your choices, run: <code>${findExplainCommand(item)}</code></p>`;
 }
@@ -97,11 +100,14 @@ function drawChoices(item: Item): Content {
 function drawSubjects({about, labs}: Item, {entriesByName, lab}: Setting): Content {
   const link = (name: string): Content => {
     const entry = entriesByName.get(name);
-    return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? namedLabs(labs)[0]});
+    return entry === undefined ? brief(name, NAME_LENGTH_MAX)
+      : linkTo(entry, {lab: lab ?? namedLabs(labs)[0]});
   };
   const drawName = (subject: Subject): Content => {
     const {name, submission, shown = ''} = subject;
-    if (name !== undefined || submission === undefined) return brief(name ?? shown, 80);
+    if (name !== undefined || submission === undefined) {
+      return brief(name ?? shown, NAME_LENGTH_MAX);
+    }
     return joined(listSubmissions({about: [subject]}).map(link), ' and ');
   };
   const details = new Set(about.map(({detail}) => detail));
