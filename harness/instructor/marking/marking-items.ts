@@ -16,9 +16,11 @@ import {findOpen} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {listClassRows} from '../reports/anonymous-view';
+import type {ClassRows} from '../reports/anonymous-view';
 import {advisingItem} from '../reports/items/advising-item';
 import type {Item, ItemLabs, Subject} from '../reports/items/item';
 import {asRepeated} from '../reports/items/make';
+import {labState} from '../reports/lab-states';
 import {isWaitingSender} from '../reports/senders';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
@@ -166,7 +168,7 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
     const unmarked = listSheetStudents(grades)
       .filter(({grade}) => (lab === undefined ? !grade.isUnlisted : rows.hasRow(grade, lab)))
       .filter(({grade}) => !isWaitingSender(grade))
-      .filter(({grade}) => lab === undefined || needsMarks(grade, lab))
+      .filter(({grade}) => lab === undefined || needsMarks(grade, lab, rows))
       .filter(({grade}) => columnPoints(grade, name) === undefined);
     if (unmarked.length === 0) return [];
     const verb = unmarked.length === 1 ? 'has' : 'have';
@@ -181,8 +183,13 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
   });
 }
 
-/** A student with a 0 for missing work has nothing that staff could mark. */
-function needsMarks({excused = [], missed = []}: Grade, lab: number): boolean {
+/**
+ * A student with a 0 for missing work has nothing that staff could mark. While a lab hides names, a
+ * student without work of her own may be behind one of its uploads, which gets the mark.
+ */
+function needsMarks(grade: Grade, lab: number, rows: ClassRows): boolean {
+  if (rows.hidesNames(lab)) return ['graded', 'refused'].includes(labState(grade, lab));
+  const {excused = [], missed = []} = grade;
   return !excused.includes(lab) && !missed.includes(lab);
 }
 

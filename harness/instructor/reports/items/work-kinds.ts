@@ -239,7 +239,7 @@ export const WORK_KINDS = {
     explanation: 'Marking has begun, but these students lack a mark that others have. Their ' +
       'totals cannot be compared with the others\' until they get it.',
     choices: [
-      `Enter each mark, or 0, in the browser: ${OPEN}. Any lab's page has the columns of no lab.`,
+      `Enter each mark, or 0, in the browser: ${OPEN}. For a midterm, open any lab.`,
       'Or fill in the spreadsheet from course sheet {lab}, and give it to: course mark FILE.',
       'For one mark in a column, run: course adjust STUDENT COLUMN POINTS.',
     ],
