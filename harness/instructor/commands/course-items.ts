@@ -5,7 +5,7 @@
  * what is graded.
  * Promises: one item for each cause, however many students it concerns. An item stays for as long
  * as its cause does. Nothing is written.
- * Read next: result-items.ts; course-notes.ts; gradebook-items.ts; flag-items.ts.
+ * Read next: result-items.ts; course-notes.ts; gradebook-items.ts; reports/items/flag-items.ts.
  */
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';

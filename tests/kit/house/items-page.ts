@@ -17,14 +17,15 @@ import {WORK_KINDS} from '../../../harness/instructor/reports/items/work-kinds';
 const INTRODUCTION = `# Kinds of items
 
 An item is something that [needs a look](course.md#what-needs-a-look) before you upload grades.
-\`course status\` shows its kind in brackets. \`course status no-zero\` prints that kind's entry from
-this page, together with the students and the facts of your course.
+\`course status\` shows its kind in brackets. \`course status no-zero\` prints that kind's entry
+from this page, together with the students and the facts of your course.
 
-| an open item withholds | which means |
-| --- | --- |
-| its labs | it can change students whom it does not name, so nothing is uploaded for those labs |
-| its students | \`course upload\` sends the rest of the class, except their partners. A file for upload is never split, so it waits as a whole |
-| nothing | it is a note |
+An open item withholds one of these:
+
+- **its labs**: it can change students whom it does not name, so nothing goes out for those labs.
+- **its students**: \`course upload\` leaves out them and their partners, and sends the rest. A
+  file for upload is never split, so it waits as a whole.
+- **nothing**: it is a note.
 
 An item about one file for upload withholds only that file. One that cannot change a grade in your
 course is a note, whatever its kind. Replace words in capitals, such as \`LAB\`, with your own. Only
@@ -52,12 +53,15 @@ export function writeItemsPage(): string {
 
 function describeKind(kind: ItemKind): readonly string[] {
   const {withholds, explanation, confirmIf, example} = ITEM_KINDS[kind];
-  const confirming = confirmIf === undefined ? [] : `${introduceOffers({kind})} course confirm CODE`;
-  const choices = [listChoices(kind, []), confirming].flat().map(choice => `- ${asSentence(choice)}`);
+  const confirming =
+    confirmIf === undefined ? [] : `${introduceOffers({kind})} course confirm CODE`;
+  const choices = [listChoices(kind, []), confirming].flat()
+    .map(choice => `- ${asSentence(choice)}`);
   const headline = headlineOf({kind, topic: '…'});
   const blocks = [
     [`### ${kind}`], [`**${headline}** · withholds ${WITHHELD[withholds]}`],
     [fillRow(explanation, {kind})], choices, [`*Example:* ${example}`],
   ];
-  return blocks.map(lines => fitLines(lines.map(line => line.replace(COMMAND, '`$&`'))).join('\n'));
+  const markCommands = (line: string): string => line.replace(COMMAND, '`$&`');
+  return blocks.map(lines => fitLines(lines.map(markCommands)).join('\n'));
 }

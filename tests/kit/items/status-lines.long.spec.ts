@@ -62,7 +62,8 @@ describe('course status', () => {
 
   it('counts the students whom course upload would leave out', async () => {
     await grade(1, EVERYBODY.slice(1));
-    trial.edit({platform: 'moodle', moodle: {course: 'https://moodle.example/course/view.php?id=2'}});
+    const moodle = {course: 'https://moodle.example/course/view.php?id=2'};
+    trial.edit({platform: 'moodle', moodle});
     await printedBy(() => reportCourse(trial.open()));
     expect(status()).to.include('Lab 1: ready to upload, except for 1 student\n');
   });
