@@ -49,6 +49,7 @@ export function findMatchItems(grades: ClassGrades): readonly Item[] {
 
 function findUnsureMatches(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
+  const partsBySender = Map.groupBy(listStandingParts(people), ({named}) => named[0]);
   return listUnsureMatches(people).flatMap(matches => {
     const {how, parts, doubt} = matches;
     const subjects = parts.flatMap(part => {
@@ -59,7 +60,8 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
     });
     const found =
       withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
-    const isClear = how === 'by name alone' && parts.every(part => hasOwnFullName(part, people));
+    const isClear = how === 'by name alone' && parts.every(part =>
+      hasOwnFullName(part, people) && isOnlyUpload(part, partsBySender.get(part.named[0])!));
     const items = isClear ? asHarmless(found) : found;
     if (!canConfirm(grades)) return items;
     const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
@@ -68,16 +70,20 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
   });
 }
 
-/** Staff could only compare the same two names. A second upload may be a namesake's, though. */
+/** Staff could only compare the same two names. */
 function hasOwnFullName({handIn, sighting, named}: TeamPart, people: People): boolean {
   const [person, ...others] = named;
   if (person === undefined || others.length > 0 || !people.listed.has(person)) return false;
   const {name = ''} = person.student ?? {};
   const uploadName = sighting.name ?? stemOf(handIn.submission);
-  if (!isFullName(name) || nameKey(name) !== nameKey(uploadName)) return false;
-  const {handIns = []} = people.standingOf(person) ?? {};
-  return handIns.every(({submission, assignment}) => submission === handIn.submission ||
-    !assignment.some(lab => handIn.assignment.includes(lab)));
+  return isFullName(name) && nameKey(name) === nameKey(uploadName);
+}
+
+/** A second upload under another name may be a namesake's. */
+function isOnlyUpload(part: TeamPart, ofSender: readonly TeamPart[]): boolean {
+  const {submission, assignment} = part.handIn;
+  return ofSender.every(({handIn}) => handIn.submission === submission ||
+    !handIn.assignment.some(lab => assignment.includes(lab)));
 }
 
 function findDisputedOwners(grades: ClassGrades): readonly Item[] {
