@@ -189,7 +189,7 @@ describe('the remedies for downloads and platforms', () => describeRemedies(FILE
       trial.write('course/export.csv', trial.read('students.csv').replace(/Cleo.*\r\n/, ''));
       return gradeFolders(trial);
     },
-    advice: 'export again',
+    advice: 'run course report with a new export',
     follow(trial) {
       trial.write('course/export.csv', trial.read('students.csv'));
       reportCourse(trial.open());
@@ -216,7 +216,7 @@ describe('the remedies for downloads and platforms', () => describeRemedies(FILE
       await gradeFolders(trial);
       adjust(trial, 's101', '+3');
     },
-    advice: 'course adjust STUDENT LAB -POINTS',
+    advice: 'course adjust STUDENT 1 -POINTS',
     follow: trial => adjust(trial, 's101', '-1'),
   },
   'cell-refused': [{

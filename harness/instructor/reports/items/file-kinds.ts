@@ -134,14 +134,14 @@ export const FILE_KINDS = {
       '"gradebook": {"columns": {"1": "Lab 1 (901)"}} to course.json.',
   },
   'no-row': {
-    headline: 'no row in the file for upload, or a doubtful one',
+    headline: 'their row is missing or in doubt',
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'The kit finds a student\'s row by her id or e-mail, and otherwise by her name. ' +
       'For these students it found no row, several rows, or one with another id. Their points ' +
       'would not arrive, or might go to a namesake.',
     choices: [
-      'If the student enrolled after your export, export again. Then run: course report',
+      `If the student is new or suspended, check that the platform lists her. ${REFRESH}`,
       'Give her the id or e-mail that the platform has in students.csv, and run: course report',
     ],
     confirmIf: 'the rows are right, or you enter these points yourself',
@@ -168,14 +168,14 @@ export const FILE_KINDS = {
       'and refuses all of moodle.csv for it.',
     choices: [
       'If the points are too high, correct the marks in: course open',
-      'Or take points off with: course adjust STUDENT LAB -POINTS REASON',
+      'Or take points off with: course adjust STUDENT {lab} -POINTS REASON',
       'To upload a bonus to Moodle, raise the maximum there.',
     ],
     confirmIf: 'the points are right, and your platform takes them',
     example: 'Kim has 8 of 8 in lab 1, and you add a bonus of 1. Moodle would refuse her 9.',
   },
   'cell-refused': {
-    headline: 'the platform is not ready for these points',
+    headline: 'these points cannot be uploaded yet',
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'The file leaves out these students\' points. Canvas skips a student to whom ' +
@@ -190,21 +190,21 @@ export const FILE_KINDS = {
       'worksheet cannot give her 8 points until you untick "Overridden".',
   },
   'foreign-mark': {
-    headline: 'the upload would replace somebody else\'s marks',
+    headline: 'would replace somebody else\'s marks',
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'The platform\'s export has marks that the kit never gave. A tutor may have ' +
       'entered them there, or they may come from Canvas\'s own late policy. The upload would ' +
       'overwrite them.',
     choices: [
-      'To keep a mark, record the difference with: course adjust STUDENT LAB POINTS REASON',
+      'To keep a mark, record the difference with: course adjust STUDENT {lab} POINTS REASON',
     ],
     confirmIf: 'the kit\'s points should replace these marks',
     example: 'Ada has 7 points here, and a tutor has given her 8 in Canvas. You run course ' +
       'adjust ada 1 +1 "oral check", and the two agree.',
   },
   'marks-stay': {
-    headline: 'the platform would keep marks that differ',
+    headline: 'differing marks stay on the platform',
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'After the upload, these cells would still differ from totals.csv. The kit ' +
@@ -212,8 +212,8 @@ export const FILE_KINDS = {
       'Moodle\'s worksheet cannot clear a grade at all.',
     choices: [
       `If a mark is wrong, clear it on the platform. ${REFRESH}`,
-      'If a mark is right, record it with: course adjust STUDENT LAB POINTS REASON',
-      'If an excuse is right, run: course excuse STUDENT LAB',
+      'If a mark is right, record it with: course adjust STUDENT {lab} POINTS REASON',
+      'If an excuse is right, run: course excuse STUDENT {lab}',
     ],
     confirmIf: 'the platform should keep these marks',
     example: 'You excused Eve from lab 1 in Canvas, which shows EX. The kit counts the lab ' +
@@ -254,7 +254,8 @@ export const FILE_KINDS = {
       'what is theirs alone. Their grades are not affected.',
     choices: [
       'Mail each student her own page from results/feedback/.',
-      'If she has handed in on the platform since, grade a new download: course grade LAB DOWNLOAD',
+      'If she has since handed in on the platform, grade a new download: ' +
+        'course grade {lab} DOWNLOAD',
     ],
     confirmIf: 'you have sent the pages',
     example: 'Cleo mailed you her work, so Canvas has no upload to answer. You mail her ' +
