@@ -24,7 +24,7 @@ describe('a late submission without the partner', () => {
   });
 
   const journal = (): string => journalFile(course.open().resultsFolder);
-  const matters = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
+  const openItems = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
   const adasTotal = (): number => Number(course.gradebook()['s100']!.split(',').at(-1));
 
   async function handInTogether(): Promise<void> {
@@ -73,7 +73,7 @@ describe('a late submission without the partner', () => {
     await handInTogether();
     await course.confirmMissing();
     expect(await handInAlone()).to.match(/No submission for lab 2[^:]*: Ada Lovelace \(s100\)\./);
-    expect(matters()).to.not.include('excuse');
+    expect(openItems()).to.not.include('excuse');
   });
 
   it('keeps the excused days in an older grading, whether the group had split or not', async () => {

@@ -30,8 +30,8 @@ describe('a course on Gradescope', () => {
 
   const totals = (): readonly unknown[] =>
     currentGrades(trial.open()).grades.map(({student, total}) => [student?.id, total]);
-  const matters = () => courseItems(trial.open(), currentGrades(trial.open()));
-  const doubts = (): string => itemTexts(listDoubts(matters())).join('\n');
+  const openItems = () => courseItems(trial.open(), currentGrades(trial.open()));
+  const doubts = (): string => itemTexts(listDoubts(openItems())).join('\n');
 
   /** The first try is the active one, and its code earns `points` before any penalty. */
   function gradeAnn(points: number, tries: readonly Try[], more = {}): Promise<string> {
@@ -80,7 +80,7 @@ describe('a course on Gradescope', () => {
     listClass('Role', 'TA', 'Instructor');
     await trial.regrade();
     expect(totals()).to.deep.equal([['s1', 8]]);
-    expect(itemTexts(matters()).join()).to.include('1 member of staff is left out')
+    expect(itemTexts(openItems()).join()).to.include('1 member of staff is left out')
       .and.include('1 member of staff has a grade');
     expect(doubts()).not.to.include('students.csv');
   });

@@ -31,7 +31,7 @@ describe('late work in an earlier lab\'s file', () => {
 
   const journal = (): string => journalFile(course.open().resultsFolder);
   const total = (): number => Math.max(...classGradesIn(journal()).grades.map(row => row.total));
-  const matters = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
+  const openItems = (): string => JSON.stringify(findGuessItems(classGradesIn(journal())));
   const withdraw = (lab: number): Promise<string> =>
     printedBy(() => withdrawHandIn(course.open(), {student: 's100', lab: String(lab)}));
 
@@ -74,7 +74,7 @@ describe('late work in an earlier lab\'s file', () => {
         expect(total()).to.equal(5);
         await course.grade(lab, download(2, 9), timeOf(2));
         expect(total()).to.equal(7);
-        expect(matters()).to.equal('[]');
+        expect(openItems()).to.equal('[]');
       });
     }
   }
@@ -83,22 +83,22 @@ describe('late work in an earlier lab\'s file', () => {
     it(`is listed until the punctual code is graded, by ${source}`, async () => {
       await course.grade(3, download(2, 9), timeSources[source](2));
       expect(total()).to.equal(9);
-      expect(matters()).to.include('changed after the deadline');
+      expect(openItems()).to.include('changed after the deadline');
       await course.grade(3, download(0, 5), {at: handedInOn(0)});
-      expect([total(), matters()]).to.deep.equal([7, '[]']);
+      expect([total(), openItems()]).to.deep.equal([7, '[]']);
     });
 
     it(`is listed until the submission has one time, by ${source}`, async () => {
       await course.grade(3, download(2, 9), timeSources[source](2));
       await course.grade(3, 'day2', {at: handedInOn(0)});
-      expect([total(), matters()]).to.deep.equal([9, '[]']);
+      expect([total(), openItems()]).to.deep.equal([9, '[]']);
     });
   }
 
   it('is listed if it is given the time of the punctual submission', async () => {
     await course.grade(3, download(0, 5), {at: handedInOn(0)});
     await course.grade(3, download(2, 9), {at: handedInOn(0)});
-    expect(matters()).to.include('the time of an earlier submission');
+    expect(openItems()).to.include('the time of an earlier submission');
   });
 
   it('does not borrow the time of a submission for another lab', async () => {
