@@ -3,9 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import type {Grading} from '../../../harness/instructor/commands/grade';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
-import {fullStatus} from './status-text';
 import {fakePool, printedBy, TrialCourse} from './trial-course';
 
 const OF_LAB_3 = 'course/tests/hidden/3-replication/ours.spec.ts';
@@ -38,7 +38,7 @@ describe('a course that has graded labs 1 to 3', () => {
   const grade = (labs: string) => printedBy(() => gradeCourse(
     trial.open(), {labs, download: trial.at('work'), anyway: true}, gradeByToday));
   const regrade = () => printedBy(() => regradeCourse(trial.open(), {anyway: true}, gradeByToday));
-  const status = () => fullStatus(trial.open());
+  const status = () => statusLines(trial.open()).join('\n');
   const outdated = () => [...status().matchAll(/course regrade (\d)/g)].map(([, n]) => Number(n));
 
   beforeEach(async () => {
@@ -115,7 +115,7 @@ describe('a course that has graded labs 1 to 3', () => {
   });
 
   it('remembers that the reference fails a test, until that lab\'s tests change', async () => {
-    const countDoubts = () => status().split('The reference solution fails').length - 1;
+    const countDoubts = () => status().split('[own-test]').length - 1;
     trial.write('course/tests/1-log/ours.spec.ts', FAILING_IN_LAB_1);
     await regrade();
     trial.write(OF_LAB_3, 'export {};');
