@@ -85,14 +85,14 @@ describe('text that a course has released', () => {
   it('reaches students from any kit, and is missed by a clone of the course that lacks it', () => {
     expect(release(professor)).to.match(/^0/);
     course(professor, 'edit', '1');
-    expect(status()).to.not.include('course release');
+    expect(status()).to.not.include('[release]');
     edit(trial.folder, `pages/${PAGE}`, HEADING, `${HEADING}\nA first draft.\n`);
-    expect(status()).to.include('course release): The text in labs/1-log/ has changed.');
+    expect(status()).to.match(/\[release\].*The text in labs\/1-log\/ has changed/);
     expect(release(professor)).to.include(`changed text: ${PAGE}`);
     edit(trial.folder, `pages/${PAGE}`, 'A first draft.', NOTE);
     expect(release(assistant)).to.match(/^0/);
     expect(ofStudents()).to.include(NOTE);
-    expect(status()).to.not.include('course release');
+    expect(status()).to.not.include('[release]');
 
     const original = trial.folder;
     trial.folder = trial.at('stale');

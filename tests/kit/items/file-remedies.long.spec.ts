@@ -216,7 +216,7 @@ describe('the remedies for downloads and platforms', () => describeRemedies(FILE
       await gradeFolders(trial);
       adjust(trial, 's101', '+3');
     },
-    advice: 'course adjust STUDENT 1 -POINTS',
+    advice: 'course adjust STUDENT 1 -2',
     follow: trial => adjust(trial, 's101', '-1'),
   },
   'cell-refused': [{

@@ -168,7 +168,7 @@ export const FILE_KINDS = {
       'and refuses all of moodle.csv for it.',
     choices: [
       'If the points are too high, correct the marks in: course open',
-      'Or take points off with: course adjust STUDENT {lab} -POINTS REASON',
+      'Or take points off with: course adjust STUDENT {lab} -2 REASON',
       'To upload a bonus to Moodle, raise the maximum there.',
     ],
     confirmIf: 'the points are right, and your platform takes them',
