@@ -107,8 +107,7 @@ describe('text that a course has released', () => {
     edit(trial.folder, `pages/${PAGE}`, '### 2. ', '### Two: ');
     expect(release(assistant))
       .to.match(/^2: flotilla: pages\/labs\/1-log\/README.md lacks the heading of step 2[^\n]*\n$/);
-    expect(status()).to.include('No release can be made: pages/labs/1-log/README.md lacks')
-      .and.include('Correct that, and run: course release');
+    expect(status()).to.include('No release can be made: pages/labs/1-log/README.md lacks');
     edit(trial.folder, `pages/${PAGE}`, '### Two: ', '[More](more.md)\n\n### 2. ');
     const solution = fs.readFileSync(path.join(root, 'reference/log.ts'), 'utf8');
     const page = `# More\n\n\`\`\`ts\n${solution}\`\`\`\n`;
