@@ -33,7 +33,7 @@ export interface UploadFiles extends UploadScope {
 
 /** @param movedLabs are the labs in which this command has moved points. */
 export function findUploadFiles(
-  {outFolder, outShown, files: {canvas}}: Results, grades: ClassGrades,
+  {outFolder, outShown, files: {canvas, moodle}}: Results, grades: ClassGrades,
   movedLabs: readonly number[] = [],
 ): UploadFiles | undefined {
   const note = readUploadNote(outFolder);
@@ -52,8 +52,9 @@ export function findUploadFiles(
     const others = adviseOtherWorksheets(grades, worksheetLabs.filter(lab => !labs.includes(lab)));
     const files = [`${outShown}/${gradebook}${countReopened(note)}`, ...zip ? [zip] : []];
     const shown = files.join(', and then ') + others;
-    // The worksheet of several labs gets the total.
-    return {shown, files: withZip(WORKSHEET_FILE), ...labs.length === 1 && {labs}};
+    // The worksheet of several labs gets the total. So does one for which `grade` names no lab.
+    const isOfOneLab = labs.length === 1 && (moodle === undefined || moodle.lab !== undefined);
+    return {shown, files: withZip(WORKSHEET_FILE), ...isOfOneLab && {labs}};
   }
   const needsOnlyWorksheets = worksheetLabs.length > 0 && worksheetLabs.length === dueLabs.length;
   if (needsOnlyWorksheets && gradebook !== 'canvas.csv') {

@@ -1,13 +1,18 @@
 /** An item withholds the labs, the files and the students that it can change, and no others. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import {findUploadFiles} from '../../../harness/instructor/commands/upload-files';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import type {GradePart} from '../../../harness/instructor/reports/formats/report-maker';
 import {
   findWithheld, withJoinedLabs,
 } from '../../../harness/instructor/reports/items/changed-students';
 import type {Item, ItemLabs} from '../../../harness/instructor/reports/items/item';
 import {listDoubts} from '../../../harness/instructor/reports/items/withholding';
+import {ownReports} from '../../../harness/instructor/reports/report-files';
 import {dueOn, handedInOn, printedBy, TrialCourse} from '../course-folder/trial-course';
 
 function itemOf(kind: Item['kind'], labs: ItemLabs, ...names: readonly string[]): Item {
@@ -32,6 +37,13 @@ describe('the items that withhold an upload', () => {
   for (const [name, [scope, doubts]] of Object.entries(CASES)) {
     it(`are found for ${name}`, () => expect(listDoubts(all, scope)).to.deep.equal(doubts));
   }
+
+  it('include an item about a column that is also about another lab', () => {
+    const about = [{submission: 'ada', labs: [2]}, {submission: 'ben', labs: []}];
+    const ofBoth = {...itemOf('above-maximum', [2]), about};
+    expect(listDoubts([ofBoth], {labs: [1], hasOwnColumn: true})).to.deep.equal([ofBoth]);
+    expect(listDoubts([ofBoth], {labs: [1]})).to.deep.equal([]);
+  });
 });
 
 describe('the reach of an item', () => {
@@ -110,6 +122,23 @@ describe('the reach of an item', () => {
       expect(listWaiting(ofStudents('odd-time', [2], 's100'), 1)).to.equal(waiting);
     });
   }
+
+  it('includes a worksheet of the total or an exam, although one lab is graded', async () => {
+    trial = new TrialCourse({gradebook: undefined});
+    trial.handIn('one/s100', 8);
+    await trial.grade(1, 'one', {at: handedInOn(0)});
+    const course = trial.open();
+    const outFolder = path.join(trial.folder, 'plain');
+    fs.mkdirSync(outFolder);
+    ownReports(outFolder).write('moodle-worksheet.csv', '');
+    const countDoubts = (part: GradePart): number => {
+      const results = {outFolder, outShown: 'plain', files: {moodle: {text: '', ...part}}};
+      const upload = findUploadFiles(results, currentGrades(course));
+      return listDoubts([itemOf('exam-list', [])], upload).length;
+    };
+    expect([countDoubts({lab: 1}), countDoubts({}), countDoubts({extra: 'quiz'})])
+      .to.deep.equal([0, 1, 1]);
+  });
 
   it('is only the files that hold a half-marked midterm', async () => {
     trial = new TrialCourse({columns: {midterm: {points: 20}}, gradebook: undefined});

@@ -33,6 +33,7 @@ function canChange(item: Item, {labs, hasOwnColumn = false, files}: UploadScope)
   if (item.file !== undefined && files !== undefined) return files.includes(item.file);
   if (labs === undefined) return true;
   if (item.labs.length === 0) return hasOwnColumn;
+  if (hasOwnColumn && item.about.some(subject => subject.labs.length === 0)) return true;
   return labs.some(lab => touchesLab(item.labs, lab) || item.joinedLabs?.includes(lab));
 }
 
