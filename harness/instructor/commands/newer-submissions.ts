@@ -55,7 +55,7 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
     ...listingItem(what, newer, 'not-graded', remedy)
       .map(item => ({...item, confirmsAs: 'newer in Moodle'})),
     ...listingItem(`These have 0 in lab ${lab}, but Moodle has reopened their attempt`, zeros,
-      'no-zero', 'Fetch the earlier attempt from Moodle, and grade it with --at')
+      'not-graded', 'Fetch the earlier attempt from Moodle, and grade it with --at')
       .map(item => ({...item, confirmsAs: 'reopened in Moodle'})),
   ]);
 }

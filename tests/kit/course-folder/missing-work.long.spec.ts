@@ -378,6 +378,7 @@ describe('missing work', () => {
       expect(findItems('newer submission')).to.deep.equal([]);
       expect(findItems('has reopened').map(({text}) => text))
         .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
+      expect(findItems('has reopened')[0]!.kind, 'she has her 0').to.equal('not-graded');
     });
 
     it('gives no 0 for "overdue", which knows nothing of an extension in the kit', async () => {

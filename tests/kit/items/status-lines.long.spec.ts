@@ -1,10 +1,13 @@
 /** `course status`, `course status KIND` and `course status CODE`, as a terminal shows them. */
 import {expect} from 'chai';
+import {Command} from 'commander';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {addCourseFolderCommands} from '../../../harness/instructor/commands/course-folder-commands';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {ITEM_KINDS} from '../../../harness/instructor/reports/items/kinds';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
 import {listCodes, listKinds} from '../course-folder/status-codes';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
@@ -123,6 +126,27 @@ describe('course status', () => {
     expect(lines.filter(line => measure(line) > 100 || line.includes('\u001b'))).to.deep.equal([]);
     expect(status()).to.include('and 29 more');
     expect(status('no-zero').replace(/\s/g, '')).to.include(names[0]).and.include('(t29)');
+  });
+
+  it('advises no regrade of files that the course lacks', async () => {
+    await grade(1, EVERYBODY);
+    trial.edit({seeds: 7});
+    expect(status()).to.match(/\[outdated\].* course regrade 1\n/);
+    removeFolder(trial.at('course/hand-ins'));
+    expect(status()).to.match(/\[outdated\].* course status outdated\n/);
+  });
+
+  it('gives each advised command its arguments, and undo the number of the change', () => {
+    const program = new Command();
+    addCourseFolderCommands(program);
+    const {commands} = program.commands[0]!;
+    const choices = Object.values(ITEM_KINDS).flatMap(row => row.choices).join('. ');
+    const lacking = [...choices.matchAll(/: course ([a-z]+)([^.]*)/g)].filter(([, name, rest]) => {
+      const needed = commands.find(command => command.name() === name)!.registeredArguments
+        .filter(({required}) => required || name === 'undo');
+      return rest!.split(' ').length - 1 < needed.length;
+    });
+    expect(lacking.map(([whole]) => whole)).to.deep.equal([]);
   });
 
   it('has room for the headline and the command of every kind', () => {

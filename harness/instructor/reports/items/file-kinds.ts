@@ -18,7 +18,7 @@ export const FILE_KINDS = {
       'student\'s, so the whole lab waits.',
     choices: [
       'Correct what the warning names, and run again: course grade {lab} DOWNLOAD',
-      'If you graded the wrong download, take it back with: course undo',
+      'If you graded the wrong download, find it with course history, and run: course undo NUMBER',
     ],
     confirmIf: 'nothing that the warning names should count',
     example: 'The folder for lab 1 has a loose file, "s103 log.ts", which the kit skips. You ' +
@@ -98,7 +98,7 @@ export const FILE_KINDS = {
       'They also have extra points in that lab. If you gave those points to make up for the ' +
       'penalty, they now have too many.',
     choices: [
-      'If the points were a refund, delete them on the student\'s page in: course open',
+      'If the points were a refund, delete them on the student\'s page in: course open {lab}',
       'If course history lists them as a change of their own, you can also run: course undo NUMBER',
     ],
     confirmIf: 'the points were for something else',
@@ -167,7 +167,7 @@ export const FILE_KINDS = {
       'be a bonus, or a mark that was entered twice. Moodle skips such a grade in a worksheet, ' +
       'and refuses all of moodle.csv for it.',
     choices: [
-      'If the points are too high, correct the marks in: course open',
+      'If the points are too high, correct the marks in: course open {lab}',
       'Or take points off with: course adjust STUDENT {lab} -2 REASON',
       'To upload a bonus to Moodle, raise the maximum there.',
     ],

@@ -8,7 +8,7 @@ import {nameList} from '../../people/name-list';
 import type {Person} from '../../people/register';
 import type {Standing} from '../../people/standings';
 import type {ClassGrades} from '../../points/class-grades';
-import {canConfirm, findOpen, HOW_TO_CONFIRM} from '../../points/confirmations';
+import {canConfirm, findOpen} from '../../points/confirmations';
 import type {Confirmable, Doubt} from '../../points/confirmations';
 import {teamIn} from '../../points/reach';
 import type {ReportContext} from '../formats/report-maker';
@@ -115,14 +115,7 @@ export function withCause(items: readonly Item[], ...details: readonly string[])
 
 /** Gives an item one code, and returns no item once staff have confirmed it. */
 export function confirmableItem(item: Item, open: Confirmable | undefined): readonly Item[] {
-  if (open === undefined) return [];
-  const command = HOW_TO_CONFIRM.replace('CODE', open.code);
-  const fillIn = (text: string): string => text.replace(HOW_TO_CONFIRM, command);
-  const {text, remedy, details} = item;
-  return [{
-    ...item, ...details && {details: details.map(fillIn)},
-    text: fillIn(text), remedy: remedy && fillIn(remedy), ...open,
-  }];
+  return open === undefined ? [] : [{...item, ...open}];
 }
 
 /** Does the same, but leaves the item as it is in results without a course. */

@@ -38,10 +38,12 @@ export function sortItems(items: readonly Item[]): readonly Item[] {
   return items.toSorted((a, b) => rankLab(a) - rankLab(b) || rankKind(a) - rankKind(b));
 }
 
+/** The kind's command may not help an item that has a remedy of its own. */
 export function findNextCommand(item: Item): string {
   const {next} = ITEM_KINDS[item.kind];
   const lacksLab = next.includes('{lab}') && namedLabs(item.labs).length !== 1;
-  return next === EXPLAIN || lacksLab ? findExplainCommand(item) : fillRow(next, item);
+  const needsReading = next === EXPLAIN || lacksLab || item.remedy !== undefined;
+  return needsReading ? findExplainCommand(item) : fillRow(next, item);
 }
 
 export function findExplainCommand({code, kind}: Item): string {

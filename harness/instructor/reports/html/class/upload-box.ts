@@ -2,7 +2,7 @@
  * Lists what staff must settle before they upload, a short line each. A line unfolds to its names.
  *
  * Promises: the page of all labs has every item of `course status`. The page of one lab has those
- * that can change it, and counts the others. No page offers `course confirm`.
+ * that can change it, and counts the others. It never offers `course confirm`.
  * Read next: ../../items/wording.ts; commands/course-items.ts.
  */
 import {listSubmissions, namedLabs, touchesLab} from '../../items/item';
