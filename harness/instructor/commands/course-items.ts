@@ -89,13 +89,18 @@ export function notesOnUnfinished(grades: ClassGrades): readonly string[] {
   return itemTexts([...findUnfinished(grades), ...findDownloadGaps(grades)]);
 }
 
-function findUnfinished({waiting, acts}: ClassGrades): readonly Item[] {
+function findUnfinished({waiting, acts, people}: ClassGrades): readonly Item[] {
   return [...Map.groupBy(waiting, ({lab}) => String(lab))].flatMap(([lab, own]) => {
     const act = acts.find(({id}) => id === own.at(-1)!.act);
     const download = act?.type === 'grade' ? act.source : 'its download';
     const what = `The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
       `${lab} again). Not graded yet`;
-    const subjects = own.map(({submission}) => ({submission, labs: [Number(lab)]}));
+    // An upload's name may have been another student's in an earlier lab.
+    const subjects = own.flatMap(({submission: shown, people: owners}): Subject[] => {
+      const names = owners.flatMap(owner => people.standingOf(owner)?.name ?? []);
+      return names.length === 0 ? [{name: shown, labs: [Number(lab)]}]
+        : names.map(submission => ({submission, shown, labs: [Number(lab)]}));
+    });
     const remedy = `Give ${download} to course grade ${lab} again`;
     return withCause(listingItem(what, subjects, 'not-graded', remedy),
       `The grading of lab ${lab} is unfinished`);

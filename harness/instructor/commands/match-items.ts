@@ -1,16 +1,12 @@
 /**
  * Lists the uploads whose students are only a guess, or in dispute between two clones.
  *
- * Promises: a full name that fits one student, who has no other upload, withholds nothing.
+ * Promises: even an exact full name withholds its lab, because the class list may lack a namesake.
  * Read next: points/unsure-matches.ts; course-notes.ts.
  */
-import {stemOf} from '../intake/open-file-tree';
-import {nameKey} from '../model/name-keys';
 import type {TeamPart} from '../people/declared-teams';
-import {isFullName} from '../people/identity-keys';
 import {listOwnerOptions} from '../people/moodle-download';
 import {naming} from '../people/name-list';
-import type {People} from '../people/people';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, findOpen} from '../points/confirmations';
@@ -20,7 +16,7 @@ import {
 import type {MatchKind} from '../points/unsure-matches';
 import type {Item} from '../reports/items/item';
 import {
-  asHarmless, confirmableItem, describeHandIn, describeOwners, listingItem, withCause,
+  confirmableItem, describeHandIn, describeOwners, listingItem, withCause,
 } from '../reports/items/make';
 
 const OPENINGS: Readonly<Record<MatchKind, string>> = {
@@ -49,7 +45,6 @@ export function findMatchItems(grades: ClassGrades): readonly Item[] {
 
 function findUnsureMatches(grades: ClassGrades): readonly Item[] {
   const {people} = grades;
-  const partsBySender = Map.groupBy(listStandingParts(people), ({named}) => named[0]);
   return listUnsureMatches(people).flatMap(matches => {
     const {how, parts, doubt} = matches;
     const subjects = parts.flatMap(part => {
@@ -58,32 +53,13 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
       return describeOwners(part.handIn, grades)
         .map(owner => ({...owner, shown, detail: `uploaded as "${submission}"`}));
     });
-    const found =
+    const items =
       withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
-    const isClear = how === 'by name alone' && parts.every(part =>
-      hasOwnFullName(part, people) && isOnlyUpload(part, partsBySender.get(part.named[0])!));
-    const items = isClear ? asHarmless(found) : found;
     if (!canConfirm(grades)) return items;
     const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
     return confirmableItem(items[0]!,
       open && {code: open.code, confirms: listOwnerItems(matches, people)});
   });
-}
-
-/** Staff could only compare the same two names. */
-function hasOwnFullName({handIn, sighting, named}: TeamPart, people: People): boolean {
-  const [person, ...others] = named;
-  if (person === undefined || others.length > 0 || !people.listed.has(person)) return false;
-  const {name = ''} = person.student ?? {};
-  const uploadName = sighting.name ?? stemOf(handIn.submission);
-  return isFullName(name) && nameKey(name) === nameKey(uploadName);
-}
-
-/** A second upload under another name may be a namesake's. */
-function isOnlyUpload(part: TeamPart, ofSender: readonly TeamPart[]): boolean {
-  const {submission, assignment} = part.handIn;
-  return ofSender.every(({handIn}) => handIn.submission === submission ||
-    !handIn.assignment.some(lab => assignment.includes(lab)));
 }
 
 function findDisputedOwners(grades: ClassGrades): readonly Item[] {

@@ -22,7 +22,7 @@ import {inSafetyOrder} from './safety';
 import {sharesOf} from './shares';
 import {
   changesVerdict, comesBefore, explainStandInRuns, failsOnlyOnStandIns, findRepeatedFailures,
-  namesReplacedFile, standInsItem,
+  namesReplacedFile, standInsMatter,
 } from './stand-in-runs';
 import type {ExplainedRun} from './stand-in-runs';
 
@@ -217,7 +217,7 @@ function settlePart(
   const settled = {...part, own, standIns, better: own};
   if (standIns === undefined || standIns.earned < own.earned) return settled;
   // With equal points, the run on stand-ins still says better what is wrong in this lab.
-  const isBetter = standIns.earned > own.earned || standInsItem({...found, scenarios});
+  const isBetter = standIns.earned > own.earned || standInsMatter({...found, scenarios});
   return isBetter ? {...settled, better: standIns} : settled;
 }
 

@@ -58,7 +58,7 @@ export function findRepeatedFailures(lab: BothRuns): ReadonlySet<ScenarioFound> 
 }
 
 /** True if the stand-ins have cured, changed or revealed a failure. Older gradings cannot tell. */
-export function standInsItem(lab: BothRuns): boolean {
+export function standInsMatter(lab: BothRuns): boolean {
   if (lab.brokenEarlier === undefined) return false;
   const repeated = findRepeatedFailures(lab);
   return lab.scenarios.some(own => {

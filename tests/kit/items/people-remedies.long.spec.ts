@@ -9,6 +9,7 @@ import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {courseFrom} from '../../../harness/instructor/points/course-labs';
+import {findWithheld} from '../../../harness/instructor/reports/items/changed-students';
 import type {Item} from '../../../harness/instructor/reports/items/item';
 import {PEOPLE_KINDS} from '../../../harness/instructor/reports/items/people-kinds';
 import {isNote} from '../../../harness/instructor/reports/items/withholding';
@@ -283,15 +284,24 @@ describe('an item about people', () => {
     expect(find('guessed-owner')).to.not.satisfy(isNote);
   });
 
-  it('is a note for a full name, until that student has a second upload', async () => {
-    await gradeUploads(trial, ['s101', 'Ada Lovelace']);
-    expect(find('guessed-owner')).to.satisfy(isNote);
-    await gradeUploads(trial, ['s100']);
-    expect(find('guessed-owner')).to.not.satisfy(isNote);
+  it('withholds a match by a full name, which may be that of a new namesake', async () => {
+    trial.handIn('lab1/Ada Lovelace', 8);
+    trial.handIn('lab1/s101', 7);
+    await trial.gradeWithZeros(1, 'lab1');
+    const printed = await printedBy(() => report(trial));
+    expect(printed.trimEnd().split('\n').at(-1)).to.include('(guessed-owner)');
+    editFile(trial, 'students.csv', /$/, 'Ada Lovelace,4105,s105,al@school.example,Raft,,,,\r\n');
+    await printedBy(() => report(trial, true));
+    expect(trial.gradebook()['s100']).to.not.match(/^8,/);
   });
 
-  it('is no note for a name that only resembles a student\'s', async () => {
-    await gradeUploads(trial, ['s101', 'lovelaceada']);
-    expect(find('guessed-owner')).to.not.satisfy(isNote);
+  it('names the sender of ungraded work, and not who had that upload\'s name before', async () => {
+    await gradeUploads(trial, ['one', 'two']);
+    await gradeWithRoster(trial, 'one,s100', 'two,s101');
+    for (const name of ['one', 'two']) trial.handIn(`lab2/${name}`, 7, {version: name});
+    const roster = trial.write('swapped.csv', 'file,id\none,s101\ntwo,s102\n');
+    await trial.grade(2, 'lab2', {roster, only: ['two']});
+    const {itemsByGrade} = findWithheld([find('not-graded')], currentGrades(trial.open()), 2);
+    expect([...itemsByGrade.keys()].map(({student}) => student?.id)).to.deep.equal(['s101']);
   });
 });

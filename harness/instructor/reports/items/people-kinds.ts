@@ -121,8 +121,8 @@ export const PEOPLE_KINDS = {
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'The upload has no id or e-mail, so the kit went by its name. A wrong match ' +
-      'gives one student\'s points to another. It is only a note if the upload has the full name ' +
-      'of one student, who has no other upload in that lab.',
+      'gives one student\'s points to another. Even a full name may be that of a namesake ' +
+      'who is not in students.csv yet.',
     choices: [
       'To name the student yourself, write a roster.csv with the columns file and id, and a line ' +
         'for the upload. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
