@@ -177,7 +177,7 @@ describe('the way in which work arrives', () => {
   describe('a team\'s different uploads', () => {
     beforeEach(() => begin('Moodle', {hasTeam: true}));
 
-    const LOSS = /the one that counts earns less.*Ada Lovelace_600\S+ earns 9/;
+    const LOSS = /counts earns less.*?Ada .*?earns 2 \(checksum \w+, counts\).*?earns 9 \(.*?\)/;
     const uploads = [upload(ADA, 9), upload(BEN, 2)];
 
     it('are listed after a grading that was killed between them', async () => {
@@ -223,7 +223,7 @@ describe('the way in which work arrives', () => {
       expect(printed).to.include('before you upload');
       expect(['ben_l', 'cleo'].map(totalOf)).to.deep.equal([0, 0]);
       expect(status())
-        .to.match(/no file of their lab[^-]*- Ben Lee \(ben_l\): lab 1 \[\w{6}] course/);
+        .to.match(/no file of their lab[^-]*- Ben Lee \(ben_l\) \[(\w{6})] course confirm \1 +for lab 1/);
     });
 
     it('replaces earlier work if it has a file of another lab of its assignment', async () => {
