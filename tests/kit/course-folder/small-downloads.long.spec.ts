@@ -222,8 +222,8 @@ describe('the way in which work arrives', () => {
       const printed = await give(upload(ADA, 9), wrongUpload(BEN, -10), upload(CLEO, 0));
       expect(printed).to.include('before you upload');
       expect(['ben_l', 'cleo'].map(totalOf)).to.deep.equal([0, 0]);
-      expect(status())
-        .to.match(/no file of their lab[^-]*- Ben Lee \(ben_l\) \[(\w{6})] course confirm \1 +for lab 1/);
+      expect(status()).to.match(
+        /no file of their lab[^-]*- Ben Lee \(ben_l\) \[(\w{6})] course confirm \1 +for lab 1/);
     });
 
     it('replaces earlier work if it has a file of another lab of its assignment', async () => {
