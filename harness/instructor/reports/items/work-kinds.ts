@@ -6,8 +6,8 @@
 import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
-const REPAIR = 'grade it with a time just after the original\'s: course grade {lab} FOLDER --at ' +
-  'TIME';
+const GRADE_ONE = 'course grade {lab} FOLDER --at TIME. Name the folder after the student\'s id';
+const REPAIR = `grade it with a time just after the original's: ${GRADE_ONE}`;
 const OPEN = 'course open {lab}';
 
 export const WORK_KINDS = {
@@ -57,7 +57,7 @@ export const WORK_KINDS = {
     explanation: 'The deadline has passed, and the kit has no work by these students. It may be ' +
       'in another download or in your mail, so the kit does not assume that there is none.',
     choices: [
-      'If you have the work, grade it: course grade {lab} FOLDER --at TIME.',
+      `If you have the work, grade it: ${GRADE_ONE}.`,
       'To give a student more time, run: course extend NAME {lab} DATE.',
       'To leave the lab out of a student\'s points and maximum, run: course excuse NAME {lab}.',
     ],
@@ -75,7 +75,7 @@ export const WORK_KINDS = {
     choices: [
       'Write the times into a roster, and grade the same files again: course grade {lab} ' +
         'DOWNLOAD --roster FILE.',
-      'For one student\'s work, run: course grade {lab} FOLDER --at TIME.',
+      `For one student's work, run: ${GRADE_ONE}.`,
     ],
     example: 'Ada mails her work a day late, and you grade it a week later. With --at and the ' +
       'time of her mail, she gets 7.2 of 8 points.',
@@ -89,7 +89,7 @@ export const WORK_KINDS = {
     choices: [
       'Write the real times into a roster, and grade the same download again: course grade ' +
         '{lab} DOWNLOAD --roster FILE. On Canvas, SpeedGrader shows the times.',
-      'For one student\'s work, run: course grade {lab} FOLDER --at TIME.',
+      `For one student's work, run: ${GRADE_ONE}.`,
     ],
     confirmIf: 'the assumed lateness should count',
     example: 'Canvas marks Ben\'s file LATE, so he loses 10% for one day. SpeedGrader shows that ' +
@@ -104,7 +104,7 @@ export const WORK_KINDS = {
     choices: [
       'Correct the time in the roster, and grade the same files again: course grade {lab} ' +
         'DOWNLOAD --roster FILE. Write times as 2026-11-30 23:59.',
-      'For one student\'s work, run: course grade {lab} FOLDER --at TIME. If you have repaired ' +
+      `For one student's work, run: ${GRADE_ONE}. If you have repaired ` +
         'her files, add a second to the original\'s time.',
     ],
     confirmIf: 'the time is right',
@@ -120,7 +120,7 @@ export const WORK_KINDS = {
     choices: [
       'If a submission should not count, take it out: course withdraw STUDENT {lab} CHECKSUM. ' +
         'The student\'s page shows the checksums.',
-      'If a time is wrong, grade those files again: course grade {lab} FOLDER --at TIME.',
+      `If a time is wrong, grade those files again: ${GRADE_ONE}.`,
       'If one partner\'s upload is meant for both, grade it in a folder that has both ids as its ' +
         'name, such as s1+s2.',
     ],
@@ -136,10 +136,10 @@ export const WORK_KINDS = {
       'they were tested. That file changed after the deadline. The change may have earned points ' +
       'here without a late penalty.',
     choices: [
-      'Also grade the submission as it was before that change: course grade {lab} FOLDER --at ' +
-        'TIME. The kit then counts the better of the two.',
+      'Also grade the submission as it was before that change: ' +
+        `${GRADE_ONE}. The kit then counts the better of the two.`,
       'To charge for the late change, grade these files again with one time for all labs: ' +
-        'course grade {lab} FOLDER --at TIME.',
+        `${GRADE_ONE}.`,
     ],
     example: 'Ada pushes lab 3 on time. Two days after the deadline she corrects log.ts of lab ' +
       '1, on which lab 3 runs. Her clone has only the corrected file.',
