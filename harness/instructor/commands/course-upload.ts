@@ -22,7 +22,8 @@ import {connect} from '../moodle/site';
 import {hasOtherPoints, LabUpload} from '../moodle/upload';
 import type {Comparison, Row} from '../moodle/upload';
 import type {ClassGrades} from '../points/class-grades';
-import {studentPage} from '../reports/html/html-report';
+import {findOwnPart} from '../reports/assignment-part';
+import {assignmentPage} from '../reports/html/html-report';
 import {findWithheld} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
 import {summarizeItem} from '../reports/items/item-lines';
@@ -108,12 +109,13 @@ async function prepareUpload(course: CourseFolder, request: UploadRequest): Prom
     areReportsBehind(course.resultsFolder, journal.recordedGrades());
   if (isBehind && request.dryRun !== true) reportCourse(course);
   const grades = journal.currentGrades();
-  const context = {course: reportedCourse(course)};
+  const context = {course: reportedCourse(course), kit: grades.run.kit};
   const {ofLab, itemsByGrade} = findWithheld(findAllItems(course, grades), grades, lab.number);
   const upload = new LabUpload(assignment, {
     grades, lab: lab.number,
     findWait: grade => describeWait(itemsByGrade.get(grade) ?? []),
-    makePage: grade => Buffer.from(studentPage(grades.whole(grade), grades.run.kit, context)),
+    makePage: grade => Buffer.from(assignmentPage(
+      findOwnPart(grades.whole(grade), [lab.number], grades.standingOf(grade).handIns), context)),
     record: lines => retryWhileInUse(() => journal.recordGiven(lines)),
   });
   return {upload, journal, grades, lab: lab.number, title: assignment.shown, doubts: ofLab};

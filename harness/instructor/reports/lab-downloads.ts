@@ -16,6 +16,7 @@ import {hasMoodleName} from '../people/moodle-download';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {findMoodleEntries} from '../points/moodle-dates';
+import {isTotal} from './formats/match-students';
 import type {GroupUpload, ReportContext} from './formats/report-maker';
 import type {Item} from './items/item';
 import {listingItem, offerConfirmation} from './items/make';
@@ -87,6 +88,19 @@ export function findUploads(
   }
   const partnerItems = doubtPartners(classGrades, doubted, uploadLabs);
   return {uploads, groupUploads, uploadLabs, partnerItems};
+}
+
+/** True if the assignment that feedback.zip answers is known to get the total as its grade. */
+export function isTotalUploaded(
+  grades: ClassGrades,
+  {moodle, canvas, uploadLabs}: Pick<ReportContext, 'moodle' | 'canvas' | 'uploadLabs'>,
+): boolean {
+  if (moodle !== undefined) return isTotal(moodle);
+  const labs = uploadLabs ?? chooseUploadLabs(grades);
+  // A course's worksheet of several labs gets the total, but most commands do not have the file.
+  if (listWorksheets(grades.acts, Math.max(...labs)).length > 0) return labs.length > 1;
+  const columns = canvas?.columns ?? [];
+  return columns.some(isTotal) && !columns.some(column => labs.some(lab => lab === column.lab));
 }
 
 /** In an individual assignment, a partner gets the page only in a folder with her own number. */

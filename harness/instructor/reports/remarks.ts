@@ -18,7 +18,6 @@ import {needsUnwrittenCode} from '../points/missing-files';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
 import {isKnownToHaveNothing, refusalSentences} from './lab-states';
-import type {SharedPart} from './shared-feedback';
 import {listStepSentences} from './step-gains';
 
 /** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
@@ -218,13 +217,6 @@ function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): read
   return capped.parts?.map(cap => sentence(`${lab}${cap.part}`, cap, inSafetyOrder(
     scenarios.flatMap(({part = '', broke = []}) => (part === cap.part ? broke : [])),
   ))) ?? [sentence(String(lab), capped, safetyBroken)];
-}
-
-/** A group reads this if its members have a grade each. */
-export function describeSharedPart({isBeforeLateness = false}: SharedPart): string {
-  const lateness = isBeforeLateness ? ' Its points are before lateness.' : '';
-  return `This is the feedback that your whole group shares.${lateness} It leaves out anything ` +
-    'that concerns only one of you. Your instructor has your own page, with your total.';
 }
 
 /** A student reads this while their program waits for a better sandbox. */

@@ -3,7 +3,7 @@
  *
  * Promises: a shared part has only the upload's labs, and nothing that is one member's own. It is
  * built from named fields, so a new field of a grade stays out.
- * Read next: formats/feedback-zip.ts; lab-downloads.ts, which finds the groups.
+ * Read next: assignment-part.ts; formats/feedback-zip.ts; lab-downloads.ts, which finds the groups.
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
@@ -11,20 +11,17 @@ import {studentsOf} from '../model/grade';
 import type {Grade, LabAdjustment, StaffComment} from '../model/grade';
 import {describePassedOver} from '../model/lab-account';
 import {withoutConfirmations} from '../points/confirmations';
+import {NO_FILES, NO_SUMS, pickFileFacts} from './assignment-part';
+import type {AssignmentPart, FileFacts} from './assignment-part';
 import type {GroupUpload} from './formats/report-maker';
 import {isOfNewest} from './html/student/lab-tab';
-
-/** Its sums are 0, and no report may show them. */
-export interface SharedPart extends Grade {
-  /** True if lateness is left out, because it may not be the same for all members. */
-  readonly isBeforeLateness?: boolean;
-}
 
 type OfLab = {readonly lab?: number};
 
 const SHAREABLE_LISTS = ['late', 'adjustments', 'columns', 'refusals'] as const;
 
-export function findSharedPart(group: GroupUpload): SharedPart {
+/** The facts about files are right only if each member's grade is her own part. */
+export function findSharedPart(group: GroupUpload): AssignmentPart {
   const {name, members, commonLabs, hasOutsider} = group;
   const {schema, kit, policy, sandbox} = members[0]!;
   const shared = <Item extends OfLab>(
@@ -44,12 +41,13 @@ export function findSharedPart(group: GroupUpload): SharedPart {
     .filter(({mistake}) => !hasOutsider || mistake !== undefined);
   return {
     schema, kit, policy, sandbox, labs, late, isBeforeLateness, adjustments, columns,
+    assignedLabs: group.labs, isShared: true,
     submission: name, students, ...definedFields({student: students[0]}),
     comments: [...comments, ...describeUnplacedItems(adjustments, comments)],
     refusals: shared(member => member.refusals),
     fileOrigins: describePassedOver(shared(listPassedOver)),
     ...describeSharedFiles(members, labs),
-    points: 0, pointsMost: 0, total: 0, typePenalty: 0,
+    ...NO_SUMS,
   };
 }
 
@@ -102,15 +100,12 @@ function describeUnplacedItems(
       lab === item.lab && text === item.text && points === item.points));
 }
 
-/** A grade describes the files of its newest submission, which may be one member's own. */
-function describeSharedFiles(
-  members: readonly Grade[], labs: Grade['labs'],
-): Pick<Grade, 'digest' | 'files' | 'passedOver' | 'typeErrors' | 'slips'> {
-  const [first, ...others] = members.map(({digest, files, passedOver, typeErrors, slips}) =>
-    ({digest, files, passedOver, typeErrors, slips}));
+/** A member's part may describe files that are her own. */
+function describeSharedFiles(members: readonly Grade[], labs: Grade['labs']): FileFacts {
+  const [first, ...others] = members.map(pickFileFacts);
   const isShared = labs.some(lab => isOfNewest(members[0]!, lab)) &&
     others.every(other => isDeepStrictEqual(other, first));
-  return isShared ? first! : {digest: '', files: [], passedOver: [], typeErrors: [], slips: []};
+  return isShared ? first! : NO_FILES;
 }
 
 /** An item is in the result as often as it is in the list that has it least. */

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
@@ -110,6 +111,22 @@ describe('a term with a connected Moodle', () => {
     expect(await failureOf(trial.upload(1))).to.match(/^WrongUse: the connection .* failed/);
     moodle.play('repeat');
     expect(await trial.upload(1)).to.match(/Nothing was sent. Moodle has lab 1 as.*\nexit 0/);
+  });
+
+  it('has sent a page that says why a missed lab is 0', async () => {
+    const form = new FormData();
+    const url = moodle.requests.map(request => request.url).filter(own => own.endsWith('.html'));
+    const pages = await Promise.all(url.map(own => moodle.answer({url: own, form, key: ''})));
+    expect(pages.filter(page => page.includes('Eva Novak')).join())
+      .to.match(/"count">0<.*Not handed in.*Due 16 October/s);
+  });
+
+  it('sends no new page for a midterm', async () => {
+    moodle.play('repeat');
+    trial.edit({columns: {midterm: {points: 20}}});
+    await printedBy(() =>
+      adjustPoints(trial.open(), {student: 'ada@uni.example', part: 'midterm', points: '13.37'}));
+    expect(await trial.upload(1)).to.include('Nothing was sent.');
   });
 
   it('corrects and clears its own grades, and leaves all that staff have done', async () => {

@@ -5,16 +5,20 @@
  * name of a file that the student handed in. It then shows the answer under that file's name, so
  * the answer is a file of the same kind: an archive with the page, or a TypeScript comment.
  * Promises: the same grades and names give the same bytes. The report names every student who gets
- * no page. A group's upload gets one file, which has nothing that is one member's own.
+ * no page. A file has only its assignment's labs, unless that gets the total. A group's upload gets
+ * one file, which has nothing that is one member's own.
  * Read next: ../html/html-report.ts, for pages; intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
+import type {HandIn} from '../../journal/hand-ins';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
 import {ClassRows} from '../anonymous-view';
+import {findOwnPart} from '../assignment-part';
+import type {AssignmentPart} from '../assignment-part';
 import {describeUnseenTests, feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
-import {feedbackFile, groupPage, studentPage} from '../html/html-report';
+import {assignmentPage, feedbackFile, studentPage} from '../html/html-report';
 import {ALL_LABS} from '../items/item';
 import type {FileItem} from '../items/item';
 import {findSharedPart, listPersonalParts} from '../shared-feedback';
@@ -23,7 +27,7 @@ import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
 import type {GroupUpload, ReportContext} from './report-maker';
 import {makerInTurn, wholeOf} from './report-maker';
-import {summarizeSharedPart, summaryOf} from './summary';
+import {summarizePart, summaryOf} from './summary';
 import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
 
 const PAGE = 'feedback.html';
@@ -87,8 +91,10 @@ function commentFile({text}: Feedback): Uint8Array {
 
 export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
   const files = fileNamesOf(grades.map(({submission}) => submission));
-  const feedbackFor = ({members, group}: Upload): Feedback => {
-    if (group && group.result === undefined) return groupFeedback(group, context);
+  const feedbackFor = (upload: Upload): Feedback => {
+    const {members, group} = upload;
+    const isSplit = group !== undefined && group.result === undefined;
+    if (isSplit || context.uploadsTotal !== true) return partFeedback(upload, context);
     const grade = group?.result ?? members[0]!;
     if (members.length > 1 || studentsOf(grade).length > 1) {
       return wholeFeedback(() => {
@@ -101,9 +107,15 @@ export const feedbackZip = makerInTurn('feedback', function* write(grades, conte
     const written = feedbackFile(files[grades.indexOf(grade)]!);
     return {text, page: () => context.readWritten?.(written) ?? page()};
   };
+  const scope = JSON.stringify([context.uploadLabs, context.uploadsTotal]);
   const parts = chooseAnswered(grades, context).map(({upload, name, answering}) => ({
-    inputs: [...upload.members, name, JSON.stringify(
-      {...upload.group, members: undefined, result: upload.group?.result?.submission})],
+    inputs: [
+      ...upload.members, name, scope,
+      // A part describes the files of its own labs, and a grade may lack those facts.
+      JSON.stringify(upload.members.map(member => stampHandIns(member, context))),
+      JSON.stringify(
+        {...upload.group, members: undefined, result: upload.group?.result?.submission}),
+    ],
     make: () => zipEntry(name, answering(feedbackFor(upload))),
   }));
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
@@ -116,13 +128,33 @@ function wholeFeedback(makeGrade: () => Grade, context: ReportContext): Feedback
   };
 }
 
-function groupFeedback(group: GroupUpload, context: ReportContext): Feedback {
-  const members = group.members.map(member => wholeOf(member, context));
-  const shared = findSharedPart({...group, members});
+function partFeedback(upload: Upload, context: ReportContext): Feedback {
+  const part = findPart(upload, context);
   return {
-    page: () => Buffer.from(groupPage(shared, context)),
-    text: () => pageInWords(shared, seen => summarizeSharedPart({...shared, ...seen})),
+    page: () => Buffer.from(assignmentPage(part, context)),
+    text: () => pageInWords(part, seen => summarizePart(part, seen)),
   };
+}
+
+/** Partners get the shared part even if their grades are equal, since any lab may end that. */
+function findPart({members, files, group}: Upload, context: ReportContext): AssignmentPart {
+  const labs = context.uploadLabs ?? members[0]!.labs.map(({lab}) => lab);
+  const parts = members.map(member =>
+    findOwnPart(wholeOf(member, context), labs, listHandIns(member, context)));
+  const first = parts[0]!;
+  const hasPartners = parts.length > 1 || studentsOf(first).length > 1 || group?.hasOutsider;
+  if (!hasPartners) return first;
+  const ofOneResult = {name: first.submission, files, labs, commonLabs: labs, hasOutsider: false};
+  return findSharedPart({...group ?? ofOneResult, members: parts});
+}
+
+function listHandIns(grade: Grade, context: ReportContext): readonly HandIn[] {
+  return context.standingOf?.(grade).handIns ?? [];
+}
+
+function stampHandIns(grade: Grade, context: ReportContext): unknown {
+  return listHandIns(grade, context)
+    .map(({submission, grading}) => [submission, grading?.key, grading?.at]);
 }
 
 /** Tells who gets no page, or only a part of it. It makes no page, so it is quick. */

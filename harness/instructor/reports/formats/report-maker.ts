@@ -29,6 +29,8 @@ export interface ReportContext {
   readonly moodle?: MoodleWorksheet;
   /** The labs whose downloads feedback.zip answers. The default is those that were graded last. */
   readonly uploadLabs?: readonly number[];
+  /** True if the cell of that assignment is the total. Its pages are then the whole term's. */
+  readonly uploadsTotal?: boolean;
   /** A course's grading or report says which labs canvas.csv is for. */
   readonly labsRequest?: LabsRequest;
   /** Without it, canvas.csv has every lab. */

@@ -12,16 +12,16 @@ import {datesInWords, daysInWords} from '../../model/lateness';
 import {oneLine, plainText} from '../../model/plain-text';
 import {waitsForSandbox} from '../../model/sandbox-identity';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
+import {describeScope, listCells, listPartNotices} from '../assignment-part';
+import type {AssignmentPart} from '../assignment-part';
 import {noticesOnBrokenLabs} from '../broken-earlier';
 import {AT_ONCE, scoreSeenLateness, scoreSeenTests} from '../feedback';
-import {refusalSentences} from '../lab-states';
 import {noticesOnUpload} from '../missing-file-words';
 import {
-  CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, describeSharedPart,
-  commentInWords, explainLabPoints, findWorstProblem, remarksOn, unfinishedLines, unwrittenInWords,
+  CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines,
+  commentInWords, findWorstProblem, remarksOn, unfinishedLines, unwrittenInWords,
   withoutRubric,
 } from '../remarks';
-import type {SharedPart} from '../shared-feedback';
 import {findSearched, suspectLabel} from '../suspects';
 
 const LISTED_MOST = 20;
@@ -32,7 +32,7 @@ export interface SummaryOptions {
 }
 
 export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
-  const {refused, passedOver, slips, override} = grade;
+  const {refused, slips, override} = grade;
   if (refused !== undefined) {
     return withOverride(grade, showsTotal, [
       `Nothing was graded: ${oneLine(refused)}.`,
@@ -51,27 +51,34 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...override === undefined ? penalties(grade, {showsTotal}) : [],
     ...remarks(shown),
     ...commentLines(grade),
+    ...fileLines(grade),
+  ]);
+}
+
+/** @param seen is the part as its student may see it. */
+export function summarizePart(part: AssignmentPart, seen: Grade): string {
+  const cells = listCells(part, seen)
+    .map(({lab, points}) => `Your points for lab ${lab}: ${points}`);
+  return [
+    ...listPartNotices(part).flatMap(notice => [notice, '']),
+    ...seen.slips.some(waitsForSandbox) ? [NOT_GRADED_YET, ''] : [],
+    ...cells, '', ...pointsTable(seen), ...brokenLabLines(seen), ...whereToBegin(seen),
+    ...penalties(seen, {showsTotal: true}), ...remarks(seen), ...commentLines(seen),
+    '', describeScope(part),
+    ...seen.digest === '' && seen.slips.length === 0 ? [] : fileLines(seen),
+  ].join('\n');
+}
+
+function fileLines(grade: Grade): readonly string[] {
+  const {passedOver, slips} = grade;
+  return [
     ...typeErrorLines(grade),
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
     ...listed('Errors of the grader itself (tell your instructor; they should cost you no points):',
       slips.filter(slip => !waitsForSandbox(slip))),
     '', `Graded by Flotilla ${oneLine(grade.kit)}: ${counted(grade.files.length, 'file')}.`,
     ...checksumLines(grade),
-  ]);
-}
-
-/** Summarizes the part that a group shares, which has no total. */
-export function summarizeSharedPart(shared: SharedPart): string {
-  const notes = [
-    ...refusalSentences(shared), ...(shared.fileOrigins ?? []).map(text => `${text}.`),
-    ...shared.labs.flatMap(explainLabPoints), ...adjustmentsInWords(withoutRubric(shared)),
   ];
-  return [
-    describeSharedPart(shared), '', ...pointsTable(shared), ...brokenLabLines(shared),
-    ...whereToBegin(shared), ...penalties(shared, {showsTotal: true}),
-    ...notes.flatMap(note => ['', paragraph(note)]),
-    ...commentLines(shared), ...typeErrorLines(shared),
-  ].join('\n');
 }
 
 function withOverride(

@@ -10,12 +10,12 @@ import {computedOnce} from '../../../system/computed-once';
 import {studentsOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
 import {gradeForStaff, isAnonymous, itemForStaff} from '../anonymous-view';
+import type {AssignmentPart} from '../assignment-part';
 import {makeContent, makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, ReportContext} from '../formats/report-maker';
 import type {Item} from '../items/item';
 import {rankClassMistakes} from '../mistakes';
 import type {ClassMistake, MadeMistake} from '../mistakes';
-import type {SharedPart} from '../shared-feedback';
 import {findExampleRun} from '../shown-run';
 import {nameForStaff, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
@@ -27,7 +27,7 @@ import type {Progress} from './class/progress-part';
 import {hasRunForClass, runPage} from './class/run-page';
 import {SubmittedCode} from './code/submitted-code';
 import {fileNamesOf} from './file-names';
-import {feedbackPage, sharedPage, staffPage} from './student/student-page';
+import {feedbackPage, partPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
 
 type ReportFile = readonly [string, string | LazyFile];
@@ -101,18 +101,18 @@ export function pageUnderWay(
   return classPage({...view, entries, progress}, scopeOf(view, view.latestLabs));
 }
 
-/** The page that a student is given. Without `readFiles` it has no code. */
+/** A student's page for the whole term. Without `readFiles` it has no code. */
 export function studentPage(
   grade: Grade, kit: string, context: Pick<ReportContext, 'course' | 'readFiles'> = {},
 ): string {
   return feedbackPage(grade, pageSetting({...context, kit}));
 }
 
-/** The page of a group whose members have a grade each. */
-export function groupPage(
-  shared: SharedPart, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
+/** The page that goes to one assignment. */
+export function assignmentPage(
+  part: AssignmentPart, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
 ): string {
-  return sharedPage(shared, pageSetting(context));
+  return partPage(part, pageSetting(context));
 }
 
 /** @param file as file-names.ts names a submission. */

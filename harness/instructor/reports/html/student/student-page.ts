@@ -11,11 +11,12 @@ import {awaitedTimeSentences} from '../../../model/awaiting-time';
 import {settledPoints} from '../../../model/grade';
 import type {Grade, LabGrade} from '../../../model/grade';
 import {waitsForSandbox} from '../../../model/sandbox-identity';
+import {listPartNotices} from '../../assignment-part';
+import type {AssignmentPart} from '../../assignment-part';
 import {describeUnseenTests, feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';
-import {NOT_GRADED_YET, describeSharedPart, findWorstProblem} from '../../remarks';
-import type {SharedPart} from '../../shared-feedback';
+import {NOT_GRADED_YET, findWorstProblem} from '../../remarks';
 import {staffReplayCommand} from '../../staff-replay';
 import {nameForStaff, nameOf, shortLabName} from '../class-view';
 import type {Entry} from '../class-view';
@@ -81,16 +82,16 @@ export function feedbackPage(grade: Grade, setting: PageSetting): string {
   });
 }
 
-/** A group's shared part has no total, so the last tab has only details. */
-export function sharedPage(shared: SharedPart, setting: PageSetting): string {
-  const seen = feedbackOf(shared);
+/** An assignment's part has no total, so the last tab has only details. */
+export function partPage(part: AssignmentPart, setting: PageSetting): string {
+  const seen = feedbackOf(part);
   const reader = {...STUDENT, studentName: nameOf(seen)};
-  const details = {id: 'details', label: 'Details', content: detailsTab(seen)};
+  const details = {id: 'details', label: 'Details', content: detailsTab(part, seen, reader)};
   return framePage(seen, setting, {
     title: `Feedback: ${nameOf(seen)}`,
     notices: [
-      html`<li>${describeSharedPart(shared)}</li>`,
-      ...listNotices(seen, []), ...unseenNotice(shared, seen),
+      ...listPartNotices(part).map(notice => html`<li>${notice}</li>`),
+      ...listNotices(seen, []), ...unseenNotice(part, seen),
     ],
     tabs: [...labTabs(seen, reader, setting), details],
   });

@@ -9,6 +9,8 @@ import {gradedExtras} from '../../../model/extras';
 import {pointsByHand} from '../../../model/grade';
 import type {Grade} from '../../../model/grade';
 import {momentInWords} from '../../../model/lateness';
+import {describeScope, listCells} from '../../assignment-part';
+import type {AssignmentPart} from '../../assignment-part';
 import {refusalSentences} from '../../lab-states';
 import {checksumLines, commentPoints, remarksOn, withoutRubric} from '../../remarks';
 import type {Content} from '../markup';
@@ -33,13 +35,24 @@ ${notesWithoutTab(grade)}${attemptsWithoutTab(grade)}${typeErrors(grade)}${grade
 ${howItWasGraded(grade, reader)}</div>`;
 }
 
-/** This tab replaces the total on the page that a group shares. */
-export function detailsTab(shared: Grade): Content {
-  const marks = gradedExtras(shared).map(({heading, points, pointsMost, result}) =>
+/**
+ * This tab replaces the total on an assignment's page. It has the points of a lab without a tab.
+ *
+ * @param seen is the part as its student may see it.
+ */
+export function detailsTab(part: AssignmentPart, seen: Grade, {studentName}: Reader): Content {
+  const cells = listCells(part, seen)
+    .filter(cell => seen.labs.every(({lab}) => lab !== cell.lab))
+    .map(({lab, points}) => html`<p class="over">Lab ${lab}</p>
+<h2><bdi translate="no">${studentName}</bdi>: <span class="count">${pointsText(points)}</span> ${
+  points === 1 ? 'point' : 'points'}</h2>`);
+  const remarks = listRemarks(seen).map(line => html`<p>${brief(line, 600)}</p>`);
+  const marks = gradedExtras(seen).map(({heading, points, pointsMost, result}) =>
     staffNote(`${heading}: ${pointsText(points)} of ${pointsText(pointsMost)}`, result));
-  const origins = (shared.fileOrigins ?? []).map(text => html`<p>${text}.</p>`);
-  return html`<div class="story"><h2>Details</h2>${origins}${marks}${notesWithoutTab(shared)}
-${typeErrors(shared)}${shared.digest === '' ? NOTHING : gradedFiles(shared)}</div>`;
+  return html`<div class="story">${cells.length === 0 ? html`<h2>Details</h2>` : cells}
+${remarks}${marks}${notesWithoutTab(seen)}<p class="quiet">${describeScope(part)}</p>
+${attemptsWithoutTab(seen)}${typeErrors(seen)}${seen.digest === '' ? NOTHING : gradedFiles(seen)}
+</div>`;
 }
 
 /** The labs' tabs tell of step points, caps, adjustments and comments. Refusals are above them. */

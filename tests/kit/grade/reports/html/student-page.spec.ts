@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {DEFAULT_POLICY} from '../../../../../harness/instructor/model/policy';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
 import {labGrade} from '../../../../../harness/instructor/points/settle-lab';
-import {groupPage} from '../../../../../harness/instructor/reports/html/html-report';
+import {assignmentPage} from '../../../../../harness/instructor/reports/html/html-report';
 import {checksumOf} from '../../../../../harness/submission/checksum';
 import {foundLab, foundScenario, withStages} from '../../run/made-grades';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
@@ -111,7 +111,7 @@ describe('the page of a student', () => {
       .and.not.include('the secret').and.not.include('steps down when it returns')
       .and.not.include('Students see');
     expect(feedbackOf(told).pointsMost).to.equal(97.5);
-    expect(textOf(groupPage({...told, pointsMost: 0}, {kit: told.kit})))
+    expect(textOf(assignmentPage({...told, pointsMost: 0, assignedLabs: []}, {kit: told.kit})))
       .to.include('Tests that are not shown here are worth 2.5 further points');
   });
 
