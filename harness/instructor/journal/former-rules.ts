@@ -20,7 +20,7 @@ export const RULES_VERSION = 4;
 
 /** Version 4 changed only how tutor groups are read, so a policy without any stays at version 3. */
 export function todaysRulesVersion({sections = {}}: Policy): number {
-  return Object.keys(sections).length === 0 ? 3 : RULES_VERSION;
+  return Object.keys(sections).length === 0 ? 3 : 4;
 }
 
 /** A course records this with the class list that takes up today's rules. */

@@ -17,6 +17,8 @@ import type {LabAccount, LabRefusal} from './lab-account';
 import type {LateHours} from './late-rule';
 import {isAwaitingTime} from './awaiting-time';
 import type {Reveal, Visibility} from './policy';
+import {labLines, sumOfLines} from './score-sheet';
+import type {RulePoints} from './score-sheet';
 
 /** Why a scenario did not pass. */
 export type Cause =
@@ -107,6 +109,8 @@ export interface LabGrade extends Pick<BrokenLab, 'missingFiles'> {
   readonly capped?: Capped;
   /** The points that step points add to those of `scenarios`, per part. Absent if none. */
   readonly stepGains?: readonly StepGain[];
+  /** The points of the policy's further rules. They are not in `points`. Absent if none. */
+  readonly rulePoints?: readonly RulePoints[];
   /** Absent if nobody can tell, or if the failures are an earlier lab's. */
   readonly fixFirst?: FunctionToFix;
   /** The kit's compiled code in any file of the hand-in that counts. It changes no points. */
@@ -332,7 +336,7 @@ export interface Grade {
   readonly typeErrors: readonly string[];
   /** The student's code around the first type error, as numbered lines. */
   readonly typeErrorQuote?: string;
-  /** What type errors cost. */
+  /** The cost of type errors by the policy. It may be more than the student has earned. */
   readonly typePenalty: number;
   readonly late: readonly Lateness[];
   /** These labs are graded, but lack a hand-in time. Their points here are before lateness. */
@@ -351,7 +355,7 @@ export interface Grade {
   readonly held?: string;
   /** An instructor's word, which counts instead. */
   readonly override?: {readonly points: number; readonly why: string};
-  /** What counts in the end. */
+  /** The sum of the score sheet (score-sheet.ts). */
   readonly total: number;
   /** Errors of the grader itself, for which nobody should lose points. */
   readonly slips: readonly string[];
@@ -412,8 +416,8 @@ export function settledPoints(grade: Grade, lab?: number): number | undefined {
     const isByHand = (override ?? grade.adjustments ?? grade.columns) !== undefined;
     return labs.length + missed.length > 0 || isByHand || hasAnswers ? total : undefined;
   }
-  const isKnown = [...labs, ...grade.adjustments ?? []].some(one => one.lab === lab);
-  return isKnown || missed.includes(lab) ? labPoints(grade, lab) : undefined;
+  const lines = labLines(grade, lab);
+  return lines.some(({state}) => state !== 'open') ? sumOfLines(lines) : undefined;
 }
 
 /** A lab's points before lateness and adjustments. */
@@ -421,27 +425,7 @@ export function earnedPoints({labs, missed}: Grade, lab: number): number | undef
   return missed?.includes(lab) ? 0 : labs.find(graded => graded.lab === lab)?.points;
 }
 
-type AdjustedLabs = Pick<Grade, 'labs' | 'late' | 'adjustments'>;
-
-/** The sum that adjustments add to the total. They take no lab below 0. */
-export function pointsByHand(grade: AdjustedLabs): number {
-  const labs = new Set(grade.adjustments?.map(({lab}) => lab));
-  return roundPoints([...labs].reduce((sum, lab) =>
-    sum + labPoints(grade, lab) - labPoints({...grade, adjustments: []}, lab), 0));
-}
-
-function labPoints({labs, late, adjustments = []}: AdjustedLabs, lab: number): number {
-  const sumOf = (parts: readonly {readonly lab: number; readonly points: number}[]): number =>
-    parts.reduce((sum, part) => sum + (part.lab === lab ? part.points : 0), 0);
-  return Math.max(0, roundPoints(sumOf(labs) - sumOf(late) + sumOf(adjustments)));
-}
-
 export {roundPoints};
-
-/** What a row is worth, so fine that hundreds of rows add up again. */
-export function exactPoints(points: number): number {
-  return Math.round(points * 1e9) / 1e9;
-}
 
 export function sumOf<Key extends string>(items: readonly Record<Key, number>[], key: Key): number {
   return items.reduce((sum, item) => sum + item[key], 0);

@@ -7,12 +7,12 @@
  */
 import {handedInMs} from '../journal/hand-in-order';
 import type {HandedIn} from '../journal/hand-in-order';
-import {roundPoints} from '../model/grade';
 import type {Lateness} from '../model/grade';
 import type {Attempt, LabAccount, SpareTime, SpentTime, Standing} from '../model/lab-account';
 import {lateRuleFrom} from '../model/late-rule';
 import {coveredTime} from '../model/lateness';
 import type {Policy, Visibility} from '../model/policy';
+import {pointsAfterLateness} from '../model/score-sheet';
 import {isHandInLate, lastPunctual, latenessIfCounted, withoutWrongUploads} from './late-days';
 import {chargesTypeErrors} from './type-penalty';
 import type {ChargedChoice} from './type-penalty';
@@ -145,8 +145,8 @@ function whyItDoesNotCount(
       !isHandInLate(other, policy) && !isUnordered(other, candidate));
     return isLastOfItsKind ? 'unordered' : 'replaced';
   }
-  const earned = roundPoints(handIn.grade.points - late.points);
-  const earnedByCounted = roundPoints(counted.grade.points - (choice.late?.points ?? 0));
+  const earned = pointsAfterLateness({points: handIn.grade.points, late});
+  const earnedByCounted = pointsAfterLateness({points: counted.grade.points, late: choice.late});
   return earned < earnedByCounted ? 'fewer points' : 'no gain';
 }
 

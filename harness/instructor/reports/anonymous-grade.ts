@@ -85,7 +85,7 @@ function anonymizeLab(lab: LabGrade): LabGrade {
   return {
     ...pick(lab, [
       'lab', 'name', 'title', 'points', 'pointsMost', 'checksum', 'counted', 'ownPoints',
-      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater', 'missingFiles',
+      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater', 'missingFiles', 'rulePoints',
     ]),
     scenarios: lab.scenarios.map(anonymizeTest),
     ...definedFields({

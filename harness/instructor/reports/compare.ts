@@ -5,11 +5,12 @@
  * Read next: points/point-changes.ts, which compares.
  */
 import {EXTRAS} from '../model/extras';
-import {roundPoints, sumOf} from '../model/grade';
+import {roundPoints} from '../model/grade';
 import type {Grade} from '../model/grade';
 import {waitsForSandbox} from '../model/sandbox-identity';
 import type {ClassGrades} from '../points/class-grades';
 import {pairGrades, reasonsForChange} from '../points/point-changes';
+import {OVERRIDE, joinLines, listChanges} from './formats/line-words';
 import {signed} from './remarks';
 
 const WHYS_SHOWN = 6;
@@ -107,16 +108,15 @@ function labChanges(old: Grade, fresh: Grade): readonly string[] {
 }
 
 function settledChanges(old: Grade, fresh: Grade): readonly string[] {
-  const lost = ({late}: Grade): number =>
-    roundPoints(sumOf(late, 'points'));
+  const [before, after] = [old, fresh].map(grade => joinLines(listChanges(grade), 'name'));
   const lines: string[] = [];
-  if (lost(old) !== lost(fresh)) lines.push(`lateness costs ${lost(fresh)}, was ${lost(old)}`);
+  for (const name of new Set([...before!.keys(), ...after!.keys()])) {
+    const [was, is] = [before, after].map(changes => signed(changes!.get(name) ?? 0));
+    if (was !== is && name !== OVERRIDE) lines.push(`${name}: ${is}, was ${was}`);
+  }
   for (const {kind} of EXTRAS) {
     const [was, is] = [old, fresh].map(grade => grade[kind]?.points ?? 0);
     if (was !== is) lines.push(`the ${kind} has ${is} points, was ${was}`);
-  }
-  if (old.typePenalty !== fresh.typePenalty) {
-    lines.push(`type errors cost ${fresh.typePenalty}, was ${old.typePenalty}`);
   }
   if (old.override?.points !== fresh.override?.points) {
     lines.push(fresh.override === undefined ? 'no longer set by hand'

@@ -7,12 +7,12 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {definedFields} from '../../host/json';
-import {gradedExtras} from '../model/extras';
-import {pointsByHand, roundPoints, sumOf} from '../model/grade';
+import {roundPoints, sumOf} from '../model/grade';
 import type {Grade, LabGrade, Lateness, ScenarioGrade, StaffComment} from '../model/grade';
 import type {Attempt, LabAccount} from '../model/lab-account';
 import type {Visibility} from '../model/policy';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../model/sandbox-identity';
+import {scoreSheet} from '../model/score-sheet';
 import {withoutConfirmations} from '../points/confirmations';
 import {findAnswered, findMistakes} from '../points/own-mistakes';
 import {inSafetyOrder} from '../points/safety';
@@ -38,15 +38,9 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
   const labs = whole.labs.map(lab => scoreSeenTests(lab, seen));
   const late = whole.late.map(one => scoreSeenLateness(one, whole, seen));
-  const parts = [...labs, ...gradedExtras(whole)];
-  const points = roundPoints(sumOf(parts, 'points'));
+  const {earned: points, total} = scoreSheet({...whole, labs, late});
   const unseen = sumOf(whole.labs, 'pointsMost') - sumOf(labs, 'pointsMost');
-  const lost = sumOf(late, 'points') + whole.typePenalty -
-    pointsByHand({...whole, labs, late});
-  return {
-    ...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen),
-    total: whole.override?.points ?? Math.max(0, roundPoints(points - lost)),
-  };
+  return {...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen), total};
 }
 
 /** Says what a student's feedback lacks. The words never depend on the unseen tests' verdicts. */

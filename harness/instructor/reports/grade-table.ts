@@ -7,12 +7,13 @@
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
 import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../model/extras';
-import {finalPoints, pointsByHand, roundPoints, sumOf} from '../model/grade';
+import {finalPoints, roundPoints} from '../model/grade';
 import type {Grade, LabGrade} from '../model/grade';
+import {listChanges, noteLines} from './formats/line-words';
 import {TOTALS_FILE} from './formats/totals-csv';
 import {describeRefusals, isKnownToHaveNothing} from './lab-states';
 import {listMissingFileSentences} from './missing-file-words';
-import {findWorstProblem, labsInWords, signed, unsafeLabs} from './remarks';
+import {findWorstProblem, labsInWords, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
 const NEVER = '-';
@@ -54,8 +55,8 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
   ];
 }
 
-function hasChangedLab({late, adjustments = []}: Grade): boolean {
-  return [...late, ...adjustments].some(({points}) => points !== 0);
+function hasChangedLab(grade: Grade): boolean {
+  return listChanges(grade).some(({lab, points}) => lab !== undefined && points !== 0);
 }
 
 function showLab({labs, excused = [], missed = []}: Grade, number: number): string {
@@ -72,18 +73,16 @@ function isWithStandIns({counted}: LabGrade): boolean {
 /** What an instructor wants to know first. */
 function noteOn(grade: Grade): string {
   const words = heldBack(grade) ?? newsOf(grade) ??
-    [latenessOf(grade), byHand(grade), failuresOf(grade)].filter(one => one !== '').join('; ');
+    [...noteChanges(grade), failuresOf(grade)].filter(one => one !== '').join('; ');
   return cut(words, NOTE_WIDTH);
 }
 
-function latenessOf({late, awaitingTime}: Grade): string {
-  if (awaitingTime !== undefined) return `no hand-in time for ${labsInWords(awaitingTime)}`;
-  const lost = roundPoints(sumOf(late, 'points'));
-  return lost > 0 ? `late: -${lost}` : '';
-}
-
-function byHand(grade: Grade): string {
-  return grade.adjustments === undefined ? '' : `by hand: ${signed(pointsByHand(grade))}`;
+function noteChanges(grade: Grade): readonly string[] {
+  const {awaitingTime} = grade;
+  return [
+    ...awaitingTime === undefined ? [] : [`no hand-in time for ${labsInWords(awaitingTime)}`],
+    ...noteLines(listChanges(grade)),
+  ];
 }
 
 function heldBack({held}: Grade): string | undefined {

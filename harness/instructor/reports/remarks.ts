@@ -10,7 +10,7 @@ import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../model/extras';
 import type {
-  Capped, Grade, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
+  Capped, Grade, LabAdjustment, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
 } from '../model/grade';
 import {courseMoment, freeTime} from '../model/lateness';
 import {gradedSymptom} from '../points/graded-problems';
@@ -170,8 +170,11 @@ export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): r
 }
 
 export function adjustmentsInWords({adjustments = []}: Grade): readonly string[] {
-  return adjustments.map(({lab, points, reason}) =>
-    `Lab ${lab}: ${signed(points)} from the instructor${reason === '' ? '' : ` (${reason})`}.`);
+  return adjustments.map(adjustmentInWords);
+}
+
+export function adjustmentInWords({lab, points, reason}: LabAdjustment): string {
+  return `Lab ${lab}: ${signed(points)} from the instructor${reason === '' ? '' : ` (${reason})`}.`;
 }
 
 /** A report that shows the comments gives the rubric's points there, and not a second time. */

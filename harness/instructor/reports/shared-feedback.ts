@@ -8,7 +8,7 @@
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
 import {studentsOf} from '../model/grade';
-import type {Grade, LabAdjustment, StaffComment} from '../model/grade';
+import type {Grade, LabAdjustment, LabGrade, StaffComment} from '../model/grade';
 import {describePassedOver} from '../model/lab-account';
 import {withoutConfirmations} from '../points/confirmations';
 import {NO_FILES, NO_SUMS, pickFileFacts} from './assignment-part';
@@ -28,7 +28,7 @@ export function findSharedPart(group: GroupUpload): AssignmentPart {
     list: (member: Grade) => readonly Item[] | undefined,
   ): readonly Item[] => intersect(members.map(member => list(member) ?? []))
     .filter(({lab}) => lab !== undefined && commonLabs.includes(lab));
-  const labs = commonLabs.flatMap(lab => findSharedResult(members, lab));
+  const labs = commonLabs.flatMap(lab => findSharedResult(group, lab));
   const late = hasOutsider ? [] : shared(member => member.late);
   const isBeforeLateness = members.some(member =>
     member.awaitingTime?.some(lab => commonLabs.includes(lab)) === true ||
@@ -52,10 +52,21 @@ export function findSharedPart(group: GroupUpload): AssignmentPart {
 }
 
 /** An excused member has no result. The page must not give that away, so it has the others'. */
-function findSharedResult(members: readonly Grade[], lab: number): Grade['labs'] {
-  return intersect(members
+function findSharedResult({members, hasOutsider}: GroupUpload, lab: number): Grade['labs'] {
+  const results = members
     .filter(({excused = []}) => !excused.includes(lab))
-    .map(({labs}) => labs.filter(own => own.lab === lab).map(({handIns: _all, ...own}) => own)));
+    .map(({labs}) => labs.filter(own => own.lab === lab).map(({handIns: _all, ...own}) => own));
+  // A rule's points may depend on a member's own due date.
+  const withRules = hasOutsider ? [] : intersect(results);
+  return withRules.length > 0 ? withRules : intersect(results.map(own => own.map(withoutRules)));
+}
+
+function withoutRules({rulePoints: _own, earlierStage, ...lab}: LabGrade): LabGrade {
+  return {...lab, ...earlierStage && {earlierStage: withoutRules(earlierStage)}};
+}
+
+function listRulePoints({labs}: Grade): readonly OfLab[] {
+  return labs.flatMap(({lab, rulePoints = []}) => rulePoints.map(own => ({lab, ...own})));
 }
 
 /** Lists the members of whom the group's page lacks an override, or facts about its labs. */
@@ -73,6 +84,7 @@ export function listPersonalParts(
       ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])
         .map(entry => (list === 'refusals' ? {...entry, reason: undefined} : entry))),
       ...subtract(listShownComments(member), shared.comments),
+      ...subtract(listRulePoints(member), listRulePoints(shared)),
     ];
     const facts = [unshared.filter(({lab = 0}) => group.labs.includes(lab)), override].flat();
     return facts.length === 0 ? [] : {member, facts};

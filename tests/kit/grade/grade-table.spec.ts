@@ -15,7 +15,7 @@ describe('the table of a class', () => {
   it('says what lateness cost, and still what is missing', () => {
     expect(noteOn(madeGrade('kim', {late}))).to.equal('late: -1');
     const scenarios = [madeScenario({verdict: 'not written', points: 0})];
-    const labs = [{...madeLab(1, 0), scenarios}];
+    const labs = [{...madeLab(1, 2), scenarios}];
     expect(noteOn(madeGrade('kim', {late, labs}))).to.equal('late: -1; not written yet');
     expect(noteOn(madeGrade('kim', {labs}))).to.equal('not written yet');
   });

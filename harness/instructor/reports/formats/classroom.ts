@@ -15,12 +15,14 @@ import {roundPoints, sumOf} from '../../model/grade';
 import type {Grade} from '../../model/grade';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from '../../model/plain-text';
 import {waitsForSandbox} from '../../model/sandbox-identity';
-import {NOT_GRADED_YET, adjustmentsInWords, unfinishedLines} from '../remarks';
+import {isChange, scoreSheet, sumOfLines} from '../../model/score-sheet';
+import type {ScoreLine} from '../../model/score-sheet';
+import {NOT_GRADED_YET, unfinishedLines} from '../remarks';
 import {listStepRows} from '../step-gains';
 import type {StepRow} from '../step-gains';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
-import {lateLine, typePenaltyLines} from './summary';
+import {wordLine} from './line-words';
 
 export interface ClassroomResult {
   readonly version: 1;
@@ -99,11 +101,12 @@ function resultOf(
     ...feedback.labs.flatMap(listStepRows).map(stepTest),
     ...gradedExtras(feedback).map(extraTest),
   ];
-  const all = [...tests, ...adjustments(feedback, groups)];
+  const all = [...tests, ...listChangeTests(feedback, tests)];
   const isPassed = all.every(({status}) => status === 'pass');
   return {
     version: 1, status: refused !== undefined ? 'error' : isPassed ? 'pass' : 'fail',
-    max_score: (refused ?? unfinished) === undefined ? sum(partsOf(feedback, groups), 'pointsMost')
+    max_score: (refused ?? unfinished) === undefined
+      ? roundPoints(sumOf([...groups, ...gradedExtras(feedback)], 'pointsMost'))
       : feedback.pointsMost,
     tests: all,
   };
@@ -135,33 +138,24 @@ function testOf(group: ScenarioGroup, textMost: number): ClassroomTest {
   });
 }
 
-/** What stands between the sum of the tests and what counts. */
-function adjustments(feedback: Grade, groups: readonly ScenarioGroup[]): readonly ClassroomTest[] {
-  const {late, override, total} = feedback;
-  const change = roundPoints(total - sum(partsOf(feedback, groups), 'points'));
-  if (change === 0) return [];
-  const why = override !== undefined
-    ? [`Your instructor has set ${override.points} points: ${oneLine(override.why)}`]
-    : [
-      ...late.map(lateLine), ...adjustmentsInWords(feedback).map(line => oneLine(line)),
-      ...typePenaltyLines(feedback),
-    ];
+/** One further test has all other lines of the score sheet. An override needs no other reason. */
+function listChangeTests(
+  feedback: Grade, tests: readonly ClassroomTest[],
+): readonly ClassroomTest[] {
+  const {lines, earned} = scoreSheet(feedback);
+  const changes = lines.filter(isChange);
+  // The rows of a lab have whole cents, so they can miss its points by one.
+  const rounding = earned - sumOf(tests, 'score');
+  const score = roundPoints(sumOfLines(changes) + rounding);
+  if (score === 0) return [];
+  const told = changes.filter(({kind}) => feedback.override === undefined || kind === 'override');
+  const word = (line: ScoreLine): string => oneLine(wordLine(line).sentence());
+  const first = told.find(({points}) => points !== 0);
   return [test({
-    name: `What else counts: ${change} points`, status: change > 0 ? 'pass' : 'fail', score: change,
-    message: why[0] ?? 'Points of labs are rounded', test_code: why.join('\n'),
+    name: `What else counts: ${score} points`, status: score > 0 ? 'pass' : 'fail', score,
+    message: first === undefined ? 'Points of labs are rounded' : word(first),
+    test_code: told.map(word).join('\n'),
   })];
-}
-
-type Part = Pick<GradedExtra, 'points' | 'pointsMost'>;
-
-/** All that has points. */
-function partsOf(grade: Grade, groups: readonly ScenarioGroup[]): readonly Part[] {
-  const stepRows = grade.labs.flatMap(listStepRows).map(({points}) => ({points, pointsMost: 0}));
-  return [...groups, ...stepRows, ...gradedExtras(grade)];
-}
-
-function sum(parts: readonly Part[], key: keyof Part): number {
-  return roundPoints(sumOf(parts, key));
 }
 
 function test(

@@ -9,9 +9,7 @@
 import {stringify} from 'csv-stringify/sync';
 import {isAwaitingTime} from '../../model/awaiting-time';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
-import {
-  earnedPoints, finalPoints, pointsByHand, roundPoints, settledPoints, sumOf,
-} from '../../model/grade';
+import {earnedPoints, finalPoints, settledPoints} from '../../model/grade';
 import type {Grade, LabGrade, Student} from '../../model/grade';
 import {plainCell} from '../../model/plain-text';
 import {ClassRows} from '../anonymous-view';
@@ -20,6 +18,7 @@ import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../remarks';
 import {listStepSentences} from '../step-gains';
+import {BY_HAND, LATE, OVERRIDE, TYPE_PENALTY, joinLines, listChanges} from './line-words';
 import {membersOf} from './match-students';
 import type {ReportMaker} from './report-maker';
 import {TOTALS_FILE, totalsCsv} from './totals-csv';
@@ -27,6 +26,8 @@ import {TOTALS_FILE, totalsCsv} from './totals-csv';
 interface Line {
   readonly student: Student | undefined;
   readonly page: string;
+  /** The score sheet's penalties and other changes, by their names. */
+  readonly changes: ReadonlyMap<string, number>;
 }
 
 type Column = readonly [
@@ -48,7 +49,7 @@ export const gradesCsv: ReportMaker = {
 };
 
 /** An update of the kit must move no column, so a new one goes to the very end of this table. */
-function columnsFor(grades: readonly Grade[]): readonly Column[] {
+function columnsFor(grades: readonly Grade[], changeNames: readonly string[]): readonly Column[] {
   const labs = labsOf(grades);
   const isAdjusted = grades.some(({adjustments}) => adjustments !== undefined);
   return [
@@ -64,14 +65,22 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
     ]),
     ...columnsOfClass(grades).map(({name, pointsMost}): Column =>
       [`${name} (of ${pointsMost})`, grade => columnPoints(grade, name)]),
-    ...isAdjusted ? BY_HAND : [],
+    ...isAdjusted ? ADJUSTMENTS : [],
     ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => finalPoints(grade, lab)]),
     ...grades.some(({refusals}) => refusals !== undefined) ? [REFUSALS] : [],
     ...grades.some(({comments}) => comments !== undefined) ? [COMMENTS] : [],
     ...grades.some(({sandbox}) => sandbox.wall !== undefined) ? WALL : [],
     ...grades.some(hasStepGains) ? [STEP_POINTS] : [],
     ...grades.some(grade => grade.labs.some(lab => lab.missingFiles)) ? [MISSING_FILES] : [],
+    ...changeNames.filter(name => !CHANGES_ABOVE.includes(name)).map(changeColumn),
   ];
+}
+
+/** These changes have fixed places. Any other gets a column if somebody has it. */
+const CHANGES_ABOVE = [TYPE_PENALTY, LATE, BY_HAND, OVERRIDE];
+
+function changeColumn(name: string): Column {
+  return [name, (_, {changes}) => changes.get(name) ?? 0];
 }
 
 const WHO: readonly Column[] = [
@@ -84,8 +93,8 @@ const WHO: readonly Column[] = [
 const RESULT: readonly Column[] = [
   ['points', grade => (awaitsGrading(grade) ? '' : grade.points)],
   ['points most', grade => grade.pointsMost],
-  ['type penalty', grade => grade.typePenalty],
-  ['late penalty', grade => roundPoints(sumOf(grade.late, 'points'))],
+  ['type penalty', (_, {changes}) => Math.abs(changes.get(TYPE_PENALTY) ?? 0)],
+  ['late penalty', (_, {changes}) => Math.abs(changes.get(LATE) ?? 0)],
   ['override', grade => grade.override?.points],
   ['total', grade => (awaitsGrading(grade) || isAwaitingTime(grade) ? '' : grade.total)],
   ['scenarios passed', grade => countVerdicts(grade, 'passed')],
@@ -108,8 +117,8 @@ const RESULT: readonly Column[] = [
   ['held back', grade => (grade.held === undefined ? '' : 'yes'), 'even if held'],
 ];
 
-const BY_HAND: readonly Column[] = [
-  ['by hand', pointsByHand],
+const ADJUSTMENTS: readonly Column[] = [
+  changeColumn(BY_HAND),
   ['reasons', grade => adjustmentsInWords(grade).join(' ')],
 ];
 
@@ -136,11 +145,13 @@ const STAFF_TEXTS = ['reasons', 'comments'];
 const STAFF_CELL_LENGTH_MAX = 32_000;
 
 function csvOf(grades: readonly Grade[], pages: readonly string[]): string {
-  const columns = columnsFor(grades);
+  const changes = grades.map(grade =>
+    joinLines(grade.held === undefined ? listChanges(grade) : [], 'name'));
+  const columns = columnsFor(grades, [...new Set(changes.flatMap(own => [...own.keys()]))].sort());
   const rows = grades.flatMap((grade, n) => membersOf(grade).map(student =>
     columns.map(([, cell, evenIfHeld]) => {
       if (grade.held !== undefined && evenIfHeld === undefined) return '';
-      return cell(grade, {student, page: `${pages[n]}.html`}) ?? '';
+      return cell(grade, {student, page: `${pages[n]}.html`, changes: changes[n]!}) ?? '';
     })));
   const protect = (cell: string | number, position: number): string | number => {
     if (typeof cell !== 'string') return cell;

@@ -2,6 +2,7 @@
  * JUnit XML: what Jenkins, GitLab, CodeGrade and many others read.
  *
  * A test suite is a group of scenarios, with its points in `properties`; a test case is a scenario.
+ * One further suite, without cases, has whatever else moves the total.
  * JUnit has no word for points of a case. Failures of the student are `failure`, errors of the
  * grader `error`; what is not written yet is a failure too, since readers leave out what is skipped
  * when they count, and an empty submission would be perfect.
@@ -10,15 +11,17 @@
  * Read next: classroom.ts.
  */
 import type {XMLBuilder} from 'xmlbuilder2/lib/interfaces';
-import {sumOf} from '../../model/grade';
+import {finalPoints, sumOf} from '../../model/grade';
 import type {Grade, ScenarioGrade} from '../../model/grade';
 import {fileNames, oneLine, plainText} from '../../model/plain-text';
+import {scoreSheet} from '../../model/score-sheet';
 import {releasedOf} from '../feedback';
 import {unfinishedLines} from '../remarks';
 import {listStepRows} from '../step-gains';
 import type {StepRow} from '../step-gains';
 import {groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
+import {joinLines} from './line-words';
 import {makerInTurn, wholeOf} from './report-maker';
 
 /**
@@ -112,6 +115,7 @@ function suitesOf(grade: Grade, options: JunitOptions): string {
   if (hasSlipOutsideTests(grade)) addSlipSuite(suites, grade);
   for (const group of grade.labs.flatMap(groupsOf)) suiteOf(suites, grade, {group, ...options});
   for (const row of grade.labs.flatMap(listStepRows)) addStepSuite(suites, grade, row);
+  addChangeSuite(suites, grade);
   return suites.end({prettyPrint: true, offset: 1});
 }
 
@@ -137,6 +141,24 @@ function addStepSuite(suites: XMLBuilder, grade: Grade, row: StepRow): void {
   const counts = {tests: 1, failures: 0, errors: 0};
   addSuiteWithPoints(suites, grade, {...row, number, pointsMost: 0, counts})
     .ele('testcase', {name: line(reason), classname: classNamed(grade, `lab ${number}`)});
+}
+
+/** Its own `points` are 0, so a reader who adds up the suites still gets the tests' points. */
+function addChangeSuite(suites: XMLBuilder, grade: Grade): void {
+  const others = scoreSheet(grade).lines
+    .filter(({kind, points}) => kind !== 'tests' && points !== 0);
+  if (others.length === 0) return;
+  const name = `${line(grade.submission, 100)}: what else counts`;
+  const properties = suites.ele('testsuite', {name, tests: 0, failures: 0, errors: 0, skipped: 0})
+    .ele('properties');
+  const said = [
+    ['submission', grade.submission], ['points', 0], ['pointsMost', 0],
+    ...[...joinLines(others, 'name')].map(([own, points]) => [`line: ${own}`, points]),
+    ['total', finalPoints(grade) ?? ''],
+  ];
+  for (const [key, value] of said) {
+    properties.ele('property', {name: line(String(key)), value: line(String(value))});
+  }
 }
 
 function addSuiteWithPoints(suites: XMLBuilder, grade: Grade, head: SuiteHead): XMLBuilder {

@@ -8,7 +8,7 @@ import {alignColumns, counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../model/awaiting-time';
 import {gradedExtras} from '../../model/extras';
 import type {Grade, LabGrade, Lateness, StaffComment} from '../../model/grade';
-import {datesInWords, daysInWords} from '../../model/lateness';
+import {datesInWords} from '../../model/lateness';
 import {oneLine, plainText} from '../../model/plain-text';
 import {waitsForSandbox} from '../../model/sandbox-identity';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
@@ -23,6 +23,7 @@ import {
   withoutRubric,
 } from '../remarks';
 import {findSearched, suspectLabel} from '../suspects';
+import {lateLine, listChanges, wordLine} from './line-words';
 
 const LISTED_MOST = 20;
 
@@ -148,18 +149,18 @@ function countedRun({counted: run, ownPoints, standInPoints}: LabGrade): string 
     ? '' : `with stand-ins for earlier labs (with your own: ${ownPoints})`;
 }
 
-export function typePenaltyLines({typePenalty, typeErrors}: Grade): readonly string[] {
-  if (typePenalty === 0) return [];
-  return [`${counted(typeErrors.length, 'type error')}: ${counted(typePenalty, 'point')} off`];
-}
-
 function penalties(grade: Grade, {showsTotal}: SummaryOptions): readonly string[] {
   const lateLines =
     grade.late.map(late => (showsTotal ? lateLine(late) : lateLineSoFar(late, grade)));
   if (!showsTotal && lateLines.length > 0) {
     lateLines.push('The tests that are not shown yet may change what lateness costs.');
   }
-  const lines = [...lateLines, ...awaitedTimeSentences(grade), ...typePenaltyLines(grade)];
+  // The remarks have the adjustments. A floor would tell if the unseen tests have earned little.
+  const others = listChanges(showsTotal ? grade : withoutUnseenFacts(grade))
+    .filter(({kind}) => kind !== 'lateness' && kind !== 'adjustment')
+    .filter(({kind}) => showsTotal || kind !== 'floor')
+    .map(line => oneLine(wordLine(line).sentence()));
+  const lines = [...lateLines, ...awaitedTimeSentences(grade), ...others];
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
@@ -189,11 +190,6 @@ function commentLine(comment: StaffComment): string {
 /** The indent keeps a further line of somebody's text from passing for a line of the summary. */
 function paragraph(text: string): string {
   return plainText(text, 2 * STAFF_TEXT_LENGTH_MAX).replace(/\n(?=.)/g, '\n    ');
-}
-
-export function lateLine(late: Lateness): string {
-  return oneLine(`Lab ${late.lab}: ${daysInWords(late)}; ${counted(late.points, 'point')} off ` +
-    `(${datesInWords(late)})`);
 }
 
 /** Words a lab's lateness as far as the tests that are shown at once decide it. */

@@ -3,23 +3,24 @@
  *
  * Promises: a row's numbers add up to its total. Labs and totals are those that a gradebook gets.
  * A grade that is held back shows neither points nor reasons. No cell is a formula.
- * Read next: grades-csv.ts, which has the details; points/settle.ts, which computes the total.
+ * Read next: grades-csv.ts, which has the details; model/score-sheet.ts, which has the numbers.
  */
 import {stringify} from 'csv-stringify/sync';
 import {stepGainInWords} from '../../../scenario/step-point-words';
 import {counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../model/awaiting-time';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../model/extras';
-import {
-  exactPoints, gradebookPoints, roundPoints, settledPoints, studentsOf, sumOf,
-} from '../../model/grade';
+import {gradebookPoints, roundPoints, settledPoints, studentsOf} from '../../model/grade';
 import type {Grade, LabGrade, Lateness} from '../../model/grade';
 import {courseMoment} from '../../model/lateness';
 import {plainCell} from '../../model/plain-text';
+import {sumOfLines} from '../../model/score-sheet';
+import type {ScoreLine} from '../../model/score-sheet';
 import {isWaitingSender} from '../senders';
 import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
 import {labsInWords} from '../remarks';
+import {OVERRIDE, TYPE_PENALTY, joinLines, listChanges, wordLine} from './line-words';
 import {membersOf} from './match-students';
 
 export const TOTALS_FILE = 'totals.csv';
@@ -38,7 +39,7 @@ export function totalsCsv(grades: readonly Grade[]): string {
   const students = grades.flatMap(studentsOf);
   const fields = STUDENT_FIELDS.filter(field => students.some(student => student[field]));
   const withTotal = grades.filter(hasTotal);
-  const summands = listSummands(withTotal);
+  const summands = [listLabs, listExtras, listTermChanges].flatMap(list => list(withTotal));
   const columns = columnsOfClass(withTotal).map(({name}) => name);
   const header = [
     'submission',
@@ -60,17 +61,6 @@ export function totalsCsv(grades: readonly Grade[]): string {
 /** A total that waits for a time counts, so that the student's other labs are shown. */
 function hasTotal(grade: Grade): boolean {
   return grade.held === undefined && settledPoints(grade) !== undefined;
-}
-
-function listSummands(grades: readonly Grade[]): readonly Summand[] {
-  const summands = [...listLabs(grades), ...listExtras(grades)];
-  if (grades.some(({typePenalty}) => typePenalty !== 0)) {
-    summands.push(typePenaltyAfter([...summands]));
-  }
-  if (grades.some(({override}) => override !== undefined)) {
-    summands.push(overrideAfter([...summands]));
-  }
-  return summands;
 }
 
 /** A lab can count before anybody is graded in it, if it was missed or has an adjustment. */
@@ -106,29 +96,32 @@ function listExtras(grades: readonly Grade[]): readonly Summand[] {
   ];
 }
 
-/** The penalty takes no total below 0, so the column shows only what it really took. */
-function typePenaltyAfter(earlier: readonly Summand[]): Summand {
-  return {
-    title: 'type penalty',
-    pointsOf: grade => -Math.min(grade.typePenalty, addUp(earlier, grade)),
-  };
+/** These lines are in no lab's cell, such as the type penalty. Each name gets a column. */
+function listTermChanges(grades: readonly Grade[]): readonly Summand[] {
+  const changesByGrade = new Map(grades.map(grade => {
+    const lines = listChanges(withoutEmptyCells(grade)).filter(({lab}) => lab === undefined);
+    return [grade, joinLines(lines, 'name')];
+  }));
+  const names = new Set(changesByGrade.values().flatMap(changes => changes.keys()));
+  const rank = (name: string): number => Number(name === OVERRIDE) - Number(name === TYPE_PENALTY);
+  return [...names].sort((a, b) => rank(a) - rank(b)).map(title => ({
+    title,
+    pointsOf: grade =>
+      changesByGrade.get(grade)!.get(title) ?? (title === OVERRIDE ? undefined : 0),
+  }));
 }
 
-/** An override replaces the total, so the column shows the difference that it makes. */
-function overrideAfter(earlier: readonly Summand[]): Summand {
+/** An override gives a total even while a lab's cell waits, and the row must still add up. */
+function withoutEmptyCells(grade: Grade): Grade {
+  const {override, awaitingTime, labs, late, adjustments = []} = grade;
+  if (override === undefined || awaitingTime === undefined) return grade;
+  const hasCell = ({lab}: {readonly lab: number}): boolean => !awaitingTime.includes(lab);
   return {
-    title: 'change by override',
-    pointsOf(grade) {
-      if (grade.override === undefined) return undefined;
-      return exactPoints(grade.override.points - addUp(earlier, grade));
-    },
+    ...grade,
+    labs: labs.filter(hasCell),
+    late: late.filter(hasCell),
+    adjustments: adjustments.filter(hasCell),
   };
-}
-
-function addUp(summands: readonly Summand[], grade: Grade): number {
-  let sum = 0;
-  for (const summand of summands) sum += summand.pointsOf(grade) ?? 0;
-  return exactPoints(sum);
 }
 
 /** @param columns the course's own columns in which somebody has a mark. */
@@ -141,8 +134,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
     ...refusalSentences(grade),
     ...listMissingFileSentences(grade.labs),
     ...grade.labs.flatMap(lab => [...describeStepPoints(lab), ...describeCaps(lab)]),
-    ...grade.late.map(describeLateness),
-    ...describeAdjustments(grade),
+    ...describeLabChanges(listChanges(grade).filter(({lab}) => lab !== undefined)),
     ...awaitedTimeSentences(grade),
     ...describeMissingLines(grade),
   ];
@@ -170,15 +162,24 @@ function describeCaps({lab, capped}: LabGrade): readonly string[] {
     `${counted(atMost, 'point')}.`);
 }
 
+/** Explains the lines that a lab's cell includes. */
+function describeLabChanges(lines: readonly ScoreLine[]): readonly string[] {
+  const others = lines.filter(({kind}) => kind !== 'lateness' && kind !== 'adjustment');
+  return [
+    ...lines.flatMap(line => (line.kind === 'lateness' ? describeLateness(line.reason) : [])),
+    ...describeAdjustments(lines.filter(({kind}) => kind === 'adjustment')),
+    ...others.map(line => wordLine(line).sentence()),
+  ];
+}
+
 /** The reasons are left out, because they may be long, or accuse the student of copying. */
-function describeAdjustments({adjustments = []}: Grade): readonly string[] {
-  return [...Map.groupBy(adjustments, ({lab}) => lab)].sort(([a], [b]) => a - b)
-    .flatMap(([lab, own]) => {
-      const points = exactPoints(sumOf(own, 'points'));
-      if (points === 0) return [];
-      const direction = points > 0 ? 'up' : 'down';
-      return `Staff adjusted lab ${lab} ${direction} by ${counted(Math.abs(points), 'point')}.`;
-    });
+function describeAdjustments(lines: readonly ScoreLine[]): readonly string[] {
+  return [...Map.groupBy(lines, ({lab}) => lab)].flatMap(([lab, own]) => {
+    const points = sumOfLines(own);
+    if (points === 0) return [];
+    const direction = points > 0 ? 'up' : 'down';
+    return `Staff adjusted lab ${lab} ${direction} by ${counted(Math.abs(points), 'point')}.`;
+  });
 }
 
 function describeLateness({lab, daysLate, hours, points, isTimeUnknown}: Lateness): string {

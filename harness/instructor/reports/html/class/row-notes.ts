@@ -7,7 +7,10 @@
 import {gradedExtras} from '../../../model/extras';
 import type {Grade, LabGrade} from '../../../model/grade';
 import {freeTime} from '../../../model/lateness';
+import {isChange, labLines} from '../../../model/score-sheet';
+import type {ScoreLine} from '../../../model/score-sheet';
 import {needsUnwrittenCode} from '../../../points/missing-files';
+import {listChanges, noteLines} from '../../formats/line-words';
 import {touchesLab} from '../../items/item';
 import {isWaitingSender} from '../../senders';
 import {isKnownToHaveNothing, labState} from '../../lab-states';
@@ -20,7 +23,7 @@ import type {Entry} from '../class-view';
 import {FLAG_WORDS, flagTitle} from '../flags';
 import type {FlaggedSubject} from '../flags';
 import type {Content} from '../markup';
-import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
+import {NOTHING, brief, countOf, html, signedText} from '../markup';
 
 interface NoteScope {
   /** The default is all labs. */
@@ -50,6 +53,7 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
     ...grade.override === undefined ? [] : ['overridden by the instructor'],
     ...(grade.adjustments ?? []).filter(isMeant).map(({lab: number, points, reason}) =>
       `${prefix(number)}${signedText(points)} by hand (${brief(reason, 60)})`),
+    ...noteLines(listNotedLines(grade, lab), signedText),
     ...labs.filter(({handIns = []}) => new Set(handIns.map(({points}) => points)).size > 1)
       .map(graded =>
         html`${prefix(graded.lab)}submitted again, ${submissionsInWords(grade, graded)}`),
@@ -59,6 +63,13 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
     lines.map(line => html`<div>${line}</div>`),
     asides.map(line => html`<div class="quiet small">${line}</div>`),
   ];
+}
+
+/** Adjustments and an override have their own notes, and a lab's page has a column for lateness. */
+function listNotedLines(grade: Grade, lab: number | undefined): readonly ScoreLine[] {
+  const lines = lab === undefined ? listChanges(grade)
+    : labLines(grade, lab).filter(line => isChange(line) && line.kind !== 'lateness');
+  return lines.filter(({kind}) => !['adjustment', 'rounding', 'override'].includes(kind));
 }
 
 export function flagsInLab(
@@ -94,7 +105,6 @@ export function timeliness(grade: Grade, lab: number): string {
 
 function notesOnTerm(grade: Grade): readonly string[] {
   const notes: string[] = [];
-  const lateLoss = grade.late.reduce((sum, {points}) => sum + points, 0);
   const {unit, used, left} = freeTime(grade);
   if (grade.unwitnessed !== undefined) notes.push('no submission, and no 0 yet');
   else if (grade.handedInNothing && grade.maybeAlso) notes.push('an upload of this name waits');
@@ -103,13 +113,11 @@ function notesOnTerm(grade: Grade): readonly string[] {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }
   for (const lab of grade.awaitingTime ?? []) notes.push(`Lab ${lab} waits for a hand-in time`);
-  if (lateLoss > 0) notes.push(`late: −${pointsText(lateLoss)}`);
   for (const {lab, isForfeited} of grade.late) {
     if (isForfeited === true) notes.push(`Lab ${lab} earns nothing, which saves its ${unit}s`);
   }
   const rest = left === undefined ? '' : `, ${left} left`;
   if (used > 0) notes.push(`${countOf(used, unit)} used${rest}`);
-  if (grade.typePenalty > 0) notes.push(`type errors: −${pointsText(grade.typePenalty)}`);
   for (const {kind, answers, result} of gradedExtras(grade)) {
     if (answers === undefined) notes.push(`${kind}: ${result}`);
   }

@@ -10,6 +10,7 @@ import type {Grade} from '../../../model/grade';
 import type {Attempt, AttemptResult, LabAccount, Standing} from '../../../model/lab-account';
 import {courseMoment, coveredTime, daysInWords, labClock} from '../../../model/lateness';
 import type {LabClock} from '../../../model/lateness';
+import {pointsAfterLateness} from '../../../model/score-sheet';
 import {labsInWords} from '../../remarks';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';
@@ -124,7 +125,8 @@ function delayInWords(attempt: Attempt, {dueAt}: LabClock): string {
 function resultInWords({points, late}: AttemptResult): string {
   const earned = `${pointsText(points)} ${roundPoints(points) === 1 ? 'point' : 'points'}`;
   if (late === undefined) return `${earned}.`;
-  return `${earned} before lateness, and ${pointsText(points - late.points)} after it.`;
+  const after = pointsAfterLateness({points, late});
+  return `${earned} before lateness, and ${pointsText(after)} after it.`;
 }
 
 function typeErrorsInWords({typeErrorCount, isChargedForTypes}: Attempt): string {

@@ -1,14 +1,15 @@
 /**
  * Says in plain words how a lab's tests became its points.
  *
- * Promises: the rows of the arithmetic add up to the points in the heading, except that no lab goes
- * below 0. Whatever else than a test has moved the points is also told outside the fold.
+ * Promises: the rows of the arithmetic add up to the points in the heading. Whatever else than a
+ * test has moved the points is also told outside the fold.
  * Read next: total-tab.ts, which adds up the labs.
  */
-import {roundPoints, settledPoints, sumOf} from '../../../model/grade';
 import type {Grade, LabGrade, Lateness} from '../../../model/grade';
 import {datesInWords, daysInWords} from '../../../model/lateness';
-import {withoutRubric} from '../../remarks';
+import {isChange, labLines, splitTestPoints, sumOfLines} from '../../../model/score-sheet';
+import type {ScoreLine} from '../../../model/score-sheet';
+import {wordLine} from '../../formats/line-words';
 import {listStepSentences} from '../../step-gains';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
@@ -17,37 +18,37 @@ import {staffNote} from '../prose';
 import {stepTables} from './step-tables';
 
 export function pointNotes(grade: Grade, lab: LabGrade): Content {
-  const late = findLateness(grade, lab);
+  const changes = labLines(grade, lab.lab).filter(line => isChange(line) && isShown(line));
   const sentences = [...listStepSentences(lab), ...capSentences(lab)];
-  if (late !== undefined && late.points > 0) sentences.push(latenessInWords(late));
-  return [
-    sentences.map(sentence => html`<p class="quiet">${sentence}</p>`),
-    adjustmentsOf(withoutRubric(grade), lab).map(({points, reason}) =>
-      staffNote(`${signedText(points)} from your instructor`, reason)),
-  ];
+  const notes: Content[] = [];
+  for (const line of changes.filter(({points}) => points !== 0)) {
+    if (line.kind === 'lateness') sentences.push(latenessInWords(line.reason));
+    else if (line.kind !== 'adjustment') sentences.push(wordLine(line).sentence());
+    else if (line.reason.isRubric !== true) {
+      notes.push(staffNote(`${signedText(line.points)} from your instructor`, line.reason.reason));
+    }
+  }
+  return [sentences.map(sentence => html`<p class="quiet">${sentence}</p>`), notes];
 }
 
 export function labArithmetic(grade: Grade, lab: LabGrade): Content {
-  const {capped, scenarios, points, pointsMost, stepGains = []} = lab;
-  const late = findLateness(grade, lab);
+  const {capped, scenarios, pointsMost, stepGains = []} = lab;
+  const lines = labLines(grade, lab.lab);
+  const {ofTests, ofSteps, ofCap} = splitTestPoints(lab);
   const passedCount = scenarios.filter(({verdict}) => verdict === 'passed').length;
-  const gains = stepGains.map(gain => ({...gain, points: roundPoints(gain.points)}));
-  const rows = [sumRow(`${passedCount} of ${countOf(scenarios.length, 'test')} passed`,
-    pointsText((capped?.points ?? points) - sumOf(gains, 'points')))];
-  for (const gain of gains) {
-    const place = gain.part === undefined ? '' : ` of part ${lab.lab}${gain.part}`;
-    rows.push(sumRow(`Step points${place}`, signedText(gain.points)));
+  const rows =
+    [sumRow(`${passedCount} of ${countOf(scenarios.length, 'test')} passed`, pointsText(ofTests))];
+  for (const [position, {part}] of stepGains.entries()) {
+    const place = part === undefined ? '' : ` of part ${lab.lab}${part}`;
+    rows.push(sumRow(`Step points${place}`, signedText(ofSteps[position]!)));
   }
   if (capped !== undefined) {
-    rows.push(sumRow('The limit for code that can lose data', signedText(points - capped.points)));
+    rows.push(sumRow('The limit for code that can lose data', signedText(ofCap)));
   }
-  if (late !== undefined) rows.push(sumRow(latenessInWords(late), signedText(-late.points)));
-  for (const adjustment of adjustmentsOf(grade, lab)) {
-    const name = adjustment.isRubric ? brief(adjustment.reason, 80) : 'From your instructor';
-    rows.push(sumRow(name, signedText(adjustment.points)));
+  for (const line of lines.filter(own => isChange(own) && isShown(own))) {
+    rows.push(sumRow(nameChange(line), signedText(line.points)));
   }
-  const settled = settledPoints(grade, lab.lab) ?? points;
-  const result = `${pointsText(settled)} of ${pointsText(pointsMost)}`;
+  const result = `${pointsText(sumOfLines(lines))} of ${pointsText(pointsMost)}`;
   return folded('How these points were calculated', html`<table class="sums"><tbody>${rows}</tbody>
 <tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${stepTables(lab)}
 ${earlierLabsInWords(lab)}`);
@@ -57,12 +58,15 @@ export function sumRow(name: Content, points: string): Content {
   return html`<tr><th scope="row">${name}</th><td class="number">${points}</td></tr>`;
 }
 
-function findLateness({late}: Grade, {lab}: LabGrade): Lateness | undefined {
-  return late.find(lateness => lateness.lab === lab);
+/** The page rounds each row itself. */
+function isShown({kind}: ScoreLine): boolean {
+  return kind !== 'rounding';
 }
 
-function adjustmentsOf({adjustments = []}: Grade, {lab}: LabGrade): typeof adjustments {
-  return adjustments.filter(adjustment => adjustment.lab === lab);
+function nameChange(line: ScoreLine): string {
+  if (line.kind === 'lateness') return latenessInWords(line.reason);
+  if (line.kind === 'adjustment' && line.reason.isRubric) return brief(line.reason.reason, 80);
+  return wordLine(line).title;
 }
 
 function latenessInWords(late: Lateness): string {

@@ -6,11 +6,13 @@
  */
 import {checksumOf} from '../../../../submission/checksum';
 import {gradedExtras} from '../../../model/extras';
-import {pointsByHand} from '../../../model/grade';
 import type {Grade} from '../../../model/grade';
 import {momentInWords} from '../../../model/lateness';
+import {isChange, scoreSheet} from '../../../model/score-sheet';
+import type {ScoreLine} from '../../../model/score-sheet';
 import {describeScope, listCells} from '../../assignment-part';
 import type {AssignmentPart} from '../../assignment-part';
+import {joinLines, wordLine} from '../../formats/line-words';
 import {refusalSentences} from '../../lab-states';
 import {checksumLines, commentPoints, remarksOn, withoutRubric} from '../../remarks';
 import type {Content} from '../markup';
@@ -96,29 +98,31 @@ function typePenaltySource(grade: Grade): Content {
 }
 
 function sumTable(grade: Grade): Content {
-  const outOf = ({points, pointsMost}: Pick<Grade, 'points' | 'pointsMost'>): string =>
-    `${pointsText(points)} of ${pointsText(pointsMost)}`;
+  const lines = scoreSheet(grade).lines.filter(({state}) => state !== 'open');
+  if (lines.length === 0) return NOTHING;
+  const changes =
+    lines.filter(line => isChange(line) && (line.points !== 0 || line.kind === 'override'));
+  const linesByTitle = new Map(changes.map(line => [wordLine(line).title, line]));
   const rows = [
-    ...grade.labs.map(lab =>
-      sumRow(html`<a href="#lab-${lab.lab}">Lab ${lab.lab} · ${lab.title}</a>`, outOf(lab))),
-    ...gradedExtras(grade).map(extra => sumRow(html`${extra.heading} · ${extra.subject}
-<div class="quiet reason">${extra.result}</div>`, outOf(extra))),
-    ...grade.late.filter(({points}) => points > 0)
-      .map(({lab, points}) => sumRow(`Lab ${lab} was late`, signedText(-points))),
+    ...lines.filter(line => !isChange(line)).map(line => sumRow(nameRow(line, grade), outOf(line))),
+    ...[...joinLines(changes, 'title')].map(([title, points]) =>
+      sumRow(nameRow(linesByTitle.get(title)!, grade), signedText(points))),
   ];
-  if (grade.typePenalty > 0) {
-    const errors = countOf(grade.typeErrors.length, 'type error');
-    rows.push(sumRow(html`${errors}${typePenaltySource(grade)}`, signedText(-grade.typePenalty)));
-  }
-  if (grade.adjustments !== undefined) {
-    rows.push(sumRow('From your instructor', signedText(pointsByHand(grade))));
-  }
-  if (grade.override !== undefined) {
-    rows.push(sumRow('Set by the instructor instead', pointsText(grade.override.points)));
-  }
-  if (rows.length === 0) return NOTHING;
   return html`<table class="sums"><tbody>${rows}</tbody>
 <tfoot>${sumRow('Total', outOf({...grade, points: grade.total}))}</tfoot></table>`;
+}
+
+function outOf({points, pointsMost}: Pick<ScoreLine, 'points' | 'pointsMost'>): string {
+  return pointsText(points) + (pointsMost === undefined ? '' : ` of ${pointsText(pointsMost)}`);
+}
+
+function nameRow(line: ScoreLine, grade: Grade): Content {
+  const {title} = wordLine(line);
+  if (line.kind === 'tests') return html`<a href="#lab-${line.reason.lab}">${title}</a>`;
+  if (line.kind === 'type errors') return html`${title}${typePenaltySource(grade)}`;
+  if (line.kind !== 'extra') return title;
+  return html`${title}
+<div class="quiet reason">${line.reason.result}</div>`;
 }
 
 function typeErrors({typeErrors: errors, typeErrorQuote, typePenalty}: Grade): Content {

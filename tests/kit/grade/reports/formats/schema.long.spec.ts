@@ -32,6 +32,7 @@ describe('the schema of a grade', () => {
     path.join(root, 'harness/instructor/model/grade.ts'),
     path.join(root, 'harness/instructor/model/extras.ts'),
     path.join(root, 'harness/instructor/model/lab-account.ts'),
+    path.join(root, 'harness/instructor/model/score-sheet.ts'),
     path.join(root, 'harness/scenario/points.ts'),
     path.join(root, 'harness/instructor/handout/pasted/find-pasted.ts'));
   const fieldsInResult = (type: string): readonly Field[] => fieldsOf(type)

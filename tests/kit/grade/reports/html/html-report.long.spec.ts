@@ -192,7 +192,7 @@ describe('the page of a submission', () => {
       /Lab 7 · .* Lab 5 was late −2 Total 65\.5 of 100/);
     expect(textOf(pageOf('adele-goldberg'))).to.match(/2 type errors −1 Total 34 of 100/);
     expect(textOf(pageOf('trent-trusted'))).to.match(
-      /Set by the instructor instead 97\.5 Total 97\.5/);
+      /Set by the instructor to 97\.5 [+−][\d.]+ Total 97\.5/);
     expect(textOf(pageOf('trent-trusted'))).to.include('graded by hand');
   });
 
