@@ -49,6 +49,7 @@ export const part: Part = {
   },
   tests: [
     'tests/kit/course-folder',
+    'tests/kit/items',
     'tests/kit/grade',
     'tests/kit/handout',
     'tests/kit/moodle',
