@@ -118,7 +118,7 @@ export function labLines(grade: LabFacts, lab: number): readonly ScoreLine[] {
   }
   for (const reason of grade.adjustments ?? []) {
     if (reason.lab !== lab) continue;
-    lines.push({kind: 'adjustment', lab, points: reason.points, state, reason});
+    lines.push({kind: 'adjustment', lab, points: exactPoints(reason.points), state, reason});
   }
   const exact = sumOfLines(lines);
   const sum = roundPoints(exact);

@@ -166,6 +166,16 @@ describe('a type penalty above the points', () => {
   });
 });
 
+describe('an adjustment with ten decimals, as a spreadsheet may save it', () => {
+  it('leaves a cell of whole hundredths, which is never below 0', () => {
+    for (let step = 0; step < 200; step++) {
+      const points = Number((-12.0000000005 + step * 0.061027671).toFixed(10));
+      const grade = gradeTerm({...PLAIN_TERM, adjustments: [{lab: 1, points}]});
+      expect(settledPoints(grade, 1)).to.equal(Math.max(0, roundPoints(10 + points)));
+    }
+  });
+});
+
 describe('an override of a total that waits for a time', () => {
   it('still makes the row of totals.csv add up', () => {
     const grade = {...gradeTerm({...PLAIN_TERM, override: 7}), awaitingTime: [1]};
