@@ -15,6 +15,7 @@ import type {Doubt} from '../../points/confirmations';
 import type {ClassGrades} from '../../points/class-grades';
 import type {CanvasLabs, LabsRequest} from '../canvas-labs';
 import type {CanvasWork} from '../canvas-work';
+import type {KeptCode} from '../html/code/submitted-code';
 import type {FlaggedSubject} from '../html/flags';
 import type {FileItem, Item, Subject} from '../items/item';
 import type {UsedItem} from '../rubric-use';
@@ -68,6 +69,7 @@ export interface ReportContext {
   whole?(grade: Grade): Grade;
   /** Returns a report that this run has already written, which spares making it twice. */
   readWritten?(name: string): Buffer | undefined;
+  readonly keptCode?: KeptCode | undefined;
   /** An input for a lazy file that shows a lab's long texts or code, but not the whole grade. */
   readonly stampLab?: ((grade: Grade, lab: LabGrade) => string) | undefined;
   /**

@@ -30,18 +30,20 @@ import {fileNamesOf} from './file-names';
 import {feedbackPage, partPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
 
+type PageContext = Pick<ReportContext, 'kit' | 'course' | 'readFiles' | 'keptCode'>;
 type ReportFile = readonly [string, string | LazyFile];
 type StudentFile = readonly [Grade, ReportFile];
 
-export const htmlReport = makerInTurn('html', function* write(grades, context) {
+export const htmlReport = makerInTurn('html', function* write(grades, given) {
   if (grades.length === 0) return;
+  const context = withLastWholeGrade(given);
   const view = viewOf(grades, context);
   const setting = pageSetting(context);
   const ofAllLabs = scopeOf(view, view.labs.map(({lab}) => lab));
   for (const [name, make] of classFiles(view, ofAllLabs)) yield [name, make()];
   for (const mistake of ofAllLabs.mistakes) yield* mistakeFiles(mistake, {view, context, setting});
   const feedbackByGrade = new Map(feedbackFiles(grades, context, setting));
-  // A student's two pages follow each other, so that her code is parsed once.
+  // A student's two pages follow each other, so her texts are read and her code is parsed once.
   for (const [grade, file] of staffFiles(view, context, setting)) {
     yield file;
     if (feedbackByGrade.has(grade)) yield feedbackByGrade.get(grade)!;
@@ -49,6 +51,15 @@ export const htmlReport = makerInTurn('html', function* write(grades, context) {
   }
   yield* feedbackByGrade.values();
 });
+
+function withLastWholeGrade(context: ReportContext): ReportContext {
+  let last: {readonly grade: Grade; readonly whole: Grade} | undefined;
+  const whole = (grade: Grade): Grade => {
+    if (last?.grade !== grade) last = {grade, whole: wholeOf(grade, context)};
+    return last.whole;
+  };
+  return {...context, whole};
+}
 
 export interface DrawnPage {
   readonly kind: 'class' | 'mistake' | 'run' | 'student' | 'feedback';
@@ -109,10 +120,10 @@ export function studentPage(
 }
 
 /** The page that goes to one assignment. */
-export function assignmentPage(
-  part: AssignmentPart, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
-): string {
-  return partPage(part, pageSetting(context));
+export function assignmentPage(part: AssignmentPart, context: PageContext): string {
+  // No later page needs this code, so none is added to the kept files.
+  const keptCode = context.keptCode && {...context.keptCode, labs: []};
+  return partPage(part, pageSetting({...context, keptCode}));
 }
 
 /** @param file as file-names.ts names a submission. */
@@ -120,10 +131,8 @@ export function feedbackFile(file: string): string {
   return `feedback/${file}.html`;
 }
 
-function pageSetting(
-  {kit, course, readFiles}: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
-): PageSetting {
-  return {kit, course, code: new SubmittedCode(course?.readFiles ?? readFiles)};
+function pageSetting({kit, course, readFiles, keptCode}: PageContext): PageSetting {
+  return {kit, course, code: new SubmittedCode(course?.readFiles ?? readFiles, keptCode)};
 }
 
 function scopeOf({entries}: ClassView, labs: readonly number[]): ClassScope {

@@ -85,7 +85,7 @@ export class CodeFile {
 
   excerpt({first, last}: LineRange, marks: LineMarks): Content {
     const {suspect} = marks;
-    const items = this.code.lines.slice(first - 1, last).map((code, index) => {
+    const items = this.code.linesIn({first, last}).map((code, index) => {
       const line = first + index;
       const isSuspect = suspect !== undefined && line >= suspect.first && line <= suspect.last;
       const id = marks.linked.has(line) ? html` id="${marks.idPrefix}${line}"` : NOTHING;

@@ -7,7 +7,7 @@
  */
 import type {Parser, Tree} from '@lezer/common';
 import type {Content} from '../markup';
-import {html} from '../markup';
+import {constant, html} from '../markup';
 
 /** Both ends are line numbers, counted from 1, and belong to the range. */
 export interface LineRange {
@@ -16,7 +16,7 @@ export interface LineRange {
 }
 
 export interface ColouredCode {
-  readonly lines: readonly Content[];
+  linesIn(range: LineRange): readonly Content[];
   /** Functions within functions are left out. */
   readonly functions: readonly LineRange[];
 }
@@ -37,12 +37,13 @@ const FUNCTION_TYPES = new Set([
 const COLOURED_CLASS = /\btok-(?:comment|keyword|string|number|bool|typeName|className)/;
 
 export function colourCode(name: string, text: string): ColouredCode {
-  const plain = {lines: text.split('\n'), functions: []};
+  const plain: ColouredCode =
+    {linesIn: ({first, last}) => text.split('\n').slice(first - 1, last), functions: []};
   const [, loadParser] = PARSERS.find(([ending]) => ending.test(name)) ?? [];
   if (loadParser === undefined) return plain;
   try {
     const tree = loadParser().parse(text);
-    return {lines: colourLines(text, tree), functions: findFunctions(text, tree)};
+    return {linesIn: colourLines(text, tree), functions: findFunctions(text, tree)};
   } catch (error) {
     // Brackets that are nested thousands deep overflow the stack.
     if (error instanceof RangeError) return plain;
@@ -50,7 +51,13 @@ export function colourCode(name: string, text: string): ColouredCode {
   }
 }
 
-function colourLines(text: string, tree: Tree): readonly Content[] {
+function colourLines(text: string, tree: Tree): ColouredCode['linesIn'] {
+  const escaped = escapeLines(text, tree);
+  return ({first, last}) => escaped.slice(first - 1, last).map(constant);
+}
+
+/** A report may keep a whole class's code, and slices of one text take the least memory. */
+function escapeLines(text: string, tree: Tree): readonly string[] {
   const {classHighlighter, highlightCode} =
     require('@lezer/highlight') as typeof import('@lezer/highlight');
   const lines: Content[][] = [[]];
@@ -59,7 +66,7 @@ function colourLines(text: string, tree: Tree): readonly Content[] {
     lines.at(-1)!.push(look === undefined ? piece : html`<span class="${look}">${piece}</span>`);
   };
   highlightCode(text, tree, classHighlighter, addPiece, () => lines.push([]));
-  return lines.map(pieces => html`${pieces}`);
+  return lines.map(pieces => html`${pieces}`).join('\n').split('\n');
 }
 
 function findFunctions(text: string, tree: Tree): readonly LineRange[] {

@@ -2,6 +2,7 @@
  * Finds the files that a lab was graded on.
  *
  * Promises: a file is parsed once for pages that follow each other, such as a student's two pages.
+ * Kept files are also parsed once for pages that come later.
  * Read next: code-file.ts.
  */
 import {findLab} from '../../../../scenario/labs';
@@ -24,11 +25,20 @@ export interface LabCode {
   open(name: string): CodeFile | undefined;
 }
 
+/** Parsing is most of a page's cost, and feedback.zip shows its labs again after all pages. */
+export interface KeptCode {
+  /** The files that are opened for these labs join the map. */
+  readonly labs: readonly number[];
+  readonly files: Map<string, CodeFile>;
+}
+
 export class SubmittedCode {
   private readonly filesByContent = new Map<string, CodeFile>();
   private last: {readonly checksum: string; readonly texts: GradedTexts | undefined} | undefined;
 
-  constructor(private readonly readFiles: FileReader = () => undefined) {}
+  constructor(
+    private readonly readFiles: FileReader = () => undefined, private readonly kept?: KeptCode,
+  ) {}
 
   /** Returns undefined if the files were not kept, or if names are hidden. */
   ofLab(grade: StaffGrade, {lab, checksum}: LabGrade): LabCode | undefined {
@@ -39,7 +49,13 @@ export class SubmittedCode {
     const declared = findLab(String(lab));
     const own = [...texts.keys()].filter(name => belongsToLab(declared, name));
     const added = [...texts.keys()].filter(name => !own.includes(name) && !isFileOfLab(name));
-    return {names: [...own, ...added], open: name => this.openFile(name, texts)};
+    const open = (name: string): CodeFile | undefined => {
+      const key = `${checksum} ${name}`;
+      const file = this.kept?.files.get(key) ?? this.openFile(name, texts);
+      if (file !== undefined && this.kept?.labs.includes(lab)) this.kept.files.set(key, file);
+      return file;
+    };
+    return {names: [...own, ...added], open};
   }
 
   private openFile(place: string, texts: GradedTexts): CodeFile | undefined {
