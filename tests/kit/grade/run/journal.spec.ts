@@ -4,6 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {RULES_VERSION} from '../../../../harness/instructor/journal/former-rules';
 import {CannotWrite, Journal, journalsIn} from '../../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {lineAt, readLines} from '../../../../harness/instructor/journal/journal-lines';
@@ -120,9 +121,10 @@ describe('a journal', () => {
 
   it('with newer rules is refused, even if its schema is known', () => {
     const run = madeRun(['kim']);
-    const newer = {...run, policy: {...run.policy, rulesVersion: 5}};
+    const newer = {...run, policy: {...run.policy, rulesVersion: RULES_VERSION + 1}};
     fs.writeFileSync(file, `${JSON.stringify(newer)}\n`);
-    expect(() => read()).to.throw('newer version of the kit (version 5 of the rules');
+    expect(() => read())
+      .to.throw(`newer version of the kit (version ${RULES_VERSION + 1} of the rules`);
   });
 
   it('stores a run with a schema that older kits refuse', () => {
