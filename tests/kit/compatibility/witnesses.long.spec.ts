@@ -33,7 +33,10 @@ describe('the journal of a course with missing work', () => {
       expect(listStudents('missed'))
         .to.have.members(['Eva Novak: 1', 'Ola Berg: 1', 'Lea Late: 1']);
       expect(listStudents('excused')).to.deep.equal(['Sam Hidden: 1,2']);
-      expect(findMissingWork(classGrades)[0]!.text).to.include('no sign of any work by: Eva Novak');
+      const {about, labs} = findMissingWork(classGrades)
+        .find(item => item.details?.join().includes('no sign of any work'))!;
+      expect(labs).to.deep.equal([2]);
+      expect(about[0]!.submission).to.include('Eva Novak');
     } finally {
       trial.remove();
     }
