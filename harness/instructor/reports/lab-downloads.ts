@@ -96,11 +96,13 @@ export function isTotalUploaded(
   {moodle, canvas, uploadLabs}: Pick<ReportContext, 'moodle' | 'canvas' | 'uploadLabs'>,
 ): boolean {
   if (moodle !== undefined) return isTotal(moodle);
-  const labs = uploadLabs ?? chooseUploadLabs(grades);
+  const lab = Math.max(...uploadLabs ?? chooseUploadLabs(grades));
   // A course's worksheet of several labs gets the total, but most commands do not have the file.
-  if (listWorksheets(grades.acts, Math.max(...labs)).length > 0) return labs.length > 1;
+  const labs = listWorksheets(grades.acts, lab).at(-1)?.labs;
+  if (labs !== undefined) return labs.length > 1 && Math.max(...labs) === lab;
+  // If any lab has a column, this one may have an assignment that the export lacks.
   const columns = canvas?.columns ?? [];
-  return columns.some(isTotal) && !columns.some(column => labs.some(lab => lab === column.lab));
+  return columns.some(isTotal) && columns.every(column => column.lab === undefined);
 }
 
 /** In an individual assignment, a partner gets the page only in a folder with her own number. */
