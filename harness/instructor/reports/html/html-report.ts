@@ -123,7 +123,8 @@ export function studentPage(
 export function assignmentPage(part: AssignmentPart, context: PageContext): string {
   // No later page needs this code, so none is added to the kept files.
   const keptCode = context.keptCode && {...context.keptCode, labs: []};
-  return partPage(part, pageSetting({...context, keptCode}));
+  // The newest grading may be another lab's, and its kit must not change this page.
+  return partPage(part, pageSetting({...context, keptCode, kit: part.kit}));
 }
 
 /** @param file as file-names.ts names a submission. */

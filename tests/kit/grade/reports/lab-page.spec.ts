@@ -27,6 +27,7 @@ const anyAttempts = (minLength: number) => fc.uniqueArray(fc.record({
 const anyRest = fc.record({
   attempts: anyAttempts(0),
   worth: fc.constantFrom(10, 30),
+  newestKit: fc.constantFrom('1.0.0', '1.0.1'),
   extraDays: fc.nat(1),
   isExcused: fc.constantFrom(false, false, false, true),
   override: fc.option(fc.nat(20), {nil: undefined, freq: 2}),
@@ -99,7 +100,7 @@ function makeFeedback(term: Term, rest: Rest): {grade: Grade; page: string; text
     run(1), ...linesFor(1, term.attempts), run(2), ...linesFor(2, rest.attempts));
   const part = findOwnPart(whole(grade!), [1], standingOf(grade!).handIns);
   const text = summarizePart(part, feedbackOf(part));
-  return {grade: grade!, page: assignmentPage(part, {kit: '1'}), text};
+  return {grade: grade!, page: assignmentPage(part, {kit: rest.newestKit}), text};
 }
 
 /** With a type penalty, lab 2 can make another attempt count that has the same points. */
