@@ -36,7 +36,7 @@ describe('the journal of a course with missing work', () => {
       const {about, labs} = findMissingWork(classGrades)
         .find(item => item.details?.join().includes('no sign of any work'))!;
       expect(labs).to.deep.equal([2]);
-      expect(about[0]!.submission).to.include('Eva Novak');
+      expect(about[0]!.submission).to.equal('eva@uni.example');
     } finally {
       trial.remove();
     }
