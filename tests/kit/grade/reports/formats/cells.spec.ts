@@ -6,7 +6,7 @@ import type {GradePart} from '../../../../../harness/instructor/reports/formats/
 
 describe('the kit\'s own mark, in a cell that has no points now,', () => {
   function decide(facts: Partial<Grade>, part: GradePart): string {
-    const grade = {labs: [], slips: [], ...facts} as Grade;
+    const grade = {labs: [], late: [], slips: [], ...facts} as Grade;
     return decideCell({grade, part}, {exported: 'own mark', mayHaveNewerMark: true},
       {canExcuse: true, canClear: true}).kind;
   }
