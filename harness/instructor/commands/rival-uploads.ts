@@ -58,7 +58,7 @@ function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss:
   const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({handIn}) => handIn.digest)]};
   const named = rivals.map(({handIn}, position) => `${handIn.submission} ${scores[position]}`);
   const shown = `lab ${lab}, ${named.join(' and ')}`;
-  const detail = `one upload ${scores.join(', and another ')}`;
+  const detail = `the upload ${named.join(', and ')}`;
   const subject = {submission: grade.submission, shown, detail, labs: [lab]};
   return unlessConfirmed(subject, doubt, grades).map(open => ({...open, isLoss}));
 }

@@ -70,7 +70,8 @@ describe('an input with two readings', () => {
         await trial.grade(1, 'first', timeRoster(handedInOn(0)));
         trial.handIn('second/s100', 10, {day: 9});
         await trial.grade(lab, 'second', timeRoster(handedInOn(0)));
-        expect(status()).to.include(REUSED).and.include(`(s100): lab ${lab}, 10 November`);
+        expect(status()).to.include(REUSED).and.include('(s100): 10 November')
+          .and.include(`a hand-in time is probably wrong (withholds lab ${lab})`);
         await trial.grade(lab, 'second', timeRoster(handedInOn(1)));
         expect(status()).not.to.include(REUSED);
       });
