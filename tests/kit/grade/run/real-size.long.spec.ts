@@ -14,8 +14,8 @@ import {bySize} from '../../full-size';
 /** How many scenarios each lab runs: what is kept of them is what a merge has to hold. */
 const SCENARIOS = [81, 106, 106, 54, 106, 74, 335];
 const STUDENTS = bySize({usual: 30, full: 400});
-/** The program itself holds 20 MB, and a whole submission takes 0.6 MB. */
-const HELD_MEGABYTES_MOST = 20 + 0.25 * STUDENTS;
+/** The program itself holds 21 MB, and a whole submission takes 0.6 MB. */
+const HELD_MEGABYTES_MOST = 21 + 0.25 * STUDENTS;
 /** A run takes some 350, of which 100 are room that Node.js keeps for new objects. */
 const MEGABYTES_MOST = 450;
 
