@@ -26,6 +26,7 @@ export class EventStaff {
   day = -1;
   size: number;
   private commandCount = 0;
+  private eventCount = 0;
   private edition = 1;
   private lastLine = '';
   private answer: TermEvent['answer'];
@@ -60,6 +61,7 @@ export class EventStaff {
   async take(event: TermEvent): Promise<Fact | undefined> {
     const {type, lab, extraDays} = event;
     const who = event.who % this.size;
+    this.eventCount++;
     this.day += event.wait;
     this.answer = event.answer;
     switch (type) {
@@ -163,7 +165,7 @@ export class EventStaff {
   /** Work is at most two days late, so no penalty takes it to 0. */
   private makeWork(who: number, lab: number): Work {
     const day = Math.min(this.day, DUE_DAY_BY_LAB[lab]! + [0, -1, 1, 0, 2][(who + lab) % 5]!);
-    return {who, lab, day, points: 5 + (who + this.commandCount) % 5};
+    return {who, lab, day, points: 5 + (who + this.eventCount) % 5};
   }
 
   private async gradeMailedFile(who: number, lab: number): Promise<Fact> {
