@@ -36,8 +36,9 @@ describe('the states of a row in Moodle\'s worksheet', () => {
   }
 
   function confirm(name: string, points: number): Promise<string> {
-    const [, code] =
-      new RegExp(`${name} \\S+ ${points} points \\[(\\w+)]`).exec(trial.readStatus()) ?? [];
+    const status = trial.readStatus();
+    expect(status).to.match(new RegExp(`${name} \\S+ ${points} points`));
+    const [, code] = new RegExp(`course confirm (\\w+) for lab 1: ${name}`).exec(status) ?? [];
     return printedBy(() => confirmItems(trial.open(), [code!]));
   }
 

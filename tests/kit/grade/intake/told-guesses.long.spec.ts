@@ -92,7 +92,7 @@ describe('the guesses of intake', () => {
       'ada_pushed_2026-10-15T10-00-00Z.tgz': gzip(await tarOfFiles(first)),
       'ada_pushed_2026-10-18T10-00-00Z.tgz': gzip(await tarOfFiles(second)),
     });
-    expect(page).to.match(/1 warning about the download.*my log\.ts/);
+    expect(page).to.match(/A part of the download may be misread.*my log\.ts/);
   });
 
   it('include a computed import, unless no lab loads its file', async () => {
