@@ -16,8 +16,9 @@ import {labNamesIn} from '../handout/choice';
 import {studentsOf} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {worthOf} from '../model/policy';
-import {findAssignment, findObstacle} from '../moodle/assignment';
+import {findAssignment} from '../moodle/assignment';
 import {describeParticipant} from '../moodle/participants';
+import {listSettingsToChange} from '../moodle/settings';
 import {connect} from '../moodle/site';
 import {hasOtherPoints, LabUpload} from '../moodle/upload';
 import type {Comparison, Row} from '../moodle/upload';
@@ -103,8 +104,8 @@ async function prepareUpload(course: CourseFolder, request: UploadRequest): Prom
   refuseUngraded([lab.number], journal.currentGrades());
   progress.show('Reading Moodle');
   const assignment = await findAssignment(site, course, [lab]);
-  const obstacle = await findObstacle(assignment, lab.number, worthOf(course.policy, lab));
-  if (obstacle !== undefined) throw new WrongUse(obstacle);
+  const settings = await listSettingsToChange(assignment, lab.number, worthOf(course.policy, lab));
+  if (settings.length > 0) throw new WrongUse(settings.join('. '));
   const isBehind = journal.hasUnrecordedEdits() ||
     areReportsBehind(course.resultsFolder, journal.recordedGrades());
   if (isBehind && request.dryRun !== true) reportCourse(course);

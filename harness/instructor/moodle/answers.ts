@@ -20,6 +20,11 @@ export interface AssignmentAnswer {
   /** -1 means any number. */
   readonly maxattempts: number;
   readonly markingworkflow: number;
+  readonly markingallocation?: number;
+  /** Moodle 4 lacks these three settings. */
+  readonly gradepenalty?: number;
+  readonly markercount?: number;
+  readonly optionalmarkercount?: number;
   readonly configs: readonly Readonly<Record<'plugin' | 'subtype' | 'name' | 'value', string>>[];
 }
 
@@ -158,7 +163,7 @@ const ASSIGNMENTS = list({
   configs: list({plugin: TEXT, subtype: TEXT, name: TEXT, value: TEXT}),
   ...integers('id', 'cmid', 'duedate', 'grade', 'teamsubmission', 'blindmarking',
     'revealidentities', 'maxattempts', 'markingworkflow'),
-});
+}, integers('markingallocation', 'gradepenalty', 'markercount', 'optionalmarkercount'));
 
 function ofAssignments(name: string, items: object): object {
   return record({assignments: list({[name]: {type: 'array', items}})});

@@ -1,8 +1,8 @@
 /**
- * Finds a lab's assignment in Moodle, and says which of its settings the kit cannot serve.
+ * Finds a lab's assignment in Moodle.
  *
  * Promises: a lab gets an assignment only if no other one could be meant.
- * Read next: participants.ts; course-folder/canvas-columns.ts, which has the rule for titles.
+ * Read next: settings.ts; participants.ts; course-folder/canvas-columns.ts, for the rule of titles.
  */
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
@@ -33,10 +33,8 @@ export async function findAssignment(
   if (others.some(other => other !== first)) {
     throw new WrongUse('these labs have different assignments in Moodle, so name one at a time');
   }
-  if (first!.blindmarking !== 0 && first!.revealidentities === 0) {
-    throw new WrongUse(`${first!.shown} has "Anonymous submissions", and Moodle's web services ` +
-      `would give the names away: reveal them first, or ${describeWayByFiles(labs[0]!.number)}`);
-  }
+  const hiding = findAnonymity(first!, labs[0]!.number);
+  if (hiding !== undefined) throw new WrongUse(hiding);
   return first!;
 }
 
@@ -68,39 +66,15 @@ function isCalled({name, cmid}: Assignment, word: string): boolean {
   return id === undefined ? titleKey(name) === titleKey(word) : Number(id) === cmid;
 }
 
-function describeWayByFiles(lab: number): string {
-  return `use downloaded files: course grade ${lab} DOWNLOAD --moodle WORKSHEET`;
+/** This is the only setting that stops a fetch. */
+export function findAnonymity(
+  {blindmarking, revealidentities, shown}: Assignment, lab: number,
+): string | undefined {
+  if (blindmarking === 0 || revealidentities !== 0) return undefined;
+  return `${shown} has "Anonymous submissions", and Moodle's web services would give the names ` +
+    `away: reveal them first, or ${describeWayByFiles(lab)}`;
 }
 
-/** Returns the reason why grades cannot be sent to the assignment, if there is one. */
-export async function findObstacle(
-  assignment: Assignment, lab: number, pointsMax: number,
-): Promise<string | undefined> {
-  const {site, cmid, shown, grade, maxattempts, attemptreopenmethod, configs} = assignment;
-  if (grade <= 0) {
-    return `${shown} has ${grade < 0 ? 'a scale' : 'no grades'} in Moodle: under "Grade", set ` +
-      `its type to "Point", and its maximum to ${pointsMax}`;
-  }
-  if (grade !== pointsMax) {
-    return `${shown} has a maximum of ${grade} in Moodle, but lab ${lab} is worth ${pointsMax}: ` +
-      `change "Maximum grade" there, or labs.${lab}.points in course.json`;
-  }
-  if (maxattempts !== 1 && !['manual', 'none'].includes(attemptreopenmethod)) {
-    return `${shown} grants attempts automatically, so each grade would use one up: set "Grant ` +
-      `attempts" to "Manually", or ${describeWayByFiles(lab)}`;
-  }
-  const hasFiles = configs.some(({subtype, plugin, name, value}) =>
-    subtype === 'assignfeedback' && plugin === 'file' && name === 'enabled' && value === '1');
-  if (!hasFiles) {
-    return `${shown} would drop the students' pages: tick "Feedback files" in its settings in ` +
-      'Moodle';
-  }
-  const {cm: {advancedgrading}} = await site.call('core_course_get_course_module', {cmid});
-  if (advancedgrading === undefined) {
-    return `Moodle does not tell your login whether ${shown} has a rubric, whose marks a save ` +
-      'would erase: use the login of a teacher who may edit it';
-  }
-  return advancedgrading.every(({method}) => !method) ? undefined
-    : `${shown} has a rubric or a marking guide, so each save would erase a grade: set "Grading ` +
-      'method" to "Simple direct grading"';
+export function describeWayByFiles(lab: number): string {
+  return `use downloaded files: course grade ${lab} DOWNLOAD --moodle WORKSHEET`;
 }

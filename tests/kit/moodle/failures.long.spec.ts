@@ -27,6 +27,9 @@ const SETTINGS = {
   'a maximum of 100': ['"grade":10', '"grade":100'],
   'grants attempts automatically': ['"manual"', '"automatic"'],
   'Feedback files': ['"plugin":"file","subtype":"assignfeedback"', '"plugin":"","subtype":""'],
+  'Grade penalties': ['"grade":10', '"grade":10,"gradepenalty":1'],
+  'several markers': ['"markingworkflow":0,"markingallocation":0',
+    '"markingworkflow":1,"markingallocation":1,"markercount":1,"optionalmarkercount":1'],
 } as const;
 
 const GRADING_METHODS = {
@@ -69,9 +72,10 @@ describe('failures of a connected Moodle', () => {
 
   for (const [words, [from, to]] of Object.entries(SETTINGS)) {
     it(`refuses an upload with "${words}" before it sends anything`, async () => {
+      moodle.play('look');
       editAnswers('mod_assign_get_assignments', from, to);
       expect(await failureOf(trial.upload(1))).to.include(words);
-      expect(moodle.requests).to.have.length(1);
+      expect(moodle.requests).to.have.length.below(3);
     });
   }
 
