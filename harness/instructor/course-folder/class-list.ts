@@ -48,6 +48,9 @@ export interface ListedLine {
   readonly accounts: readonly string[];
 }
 
+/** This column has the numbers of the students' accounts in Moodle. */
+export const MOODLE_ID_TITLE = 'Moodle id';
+
 /** A list may have no other column than one of these. */
 const LOGIN_TITLES = ['SIS Login ID', 'login', 'username'];
 const ACCOUNT_TITLES = [
@@ -138,7 +141,7 @@ function isTitleRow(table: Table, row: number, what: string): boolean {
 
 function notesOnUnknownIds(table: Table, what: string): readonly string[] {
   const {id, canvasId, accounts} = namingColumns(table);
-  if (id >= 0 || canvasId >= 0) return [];
+  if (id >= 0 || canvasId >= 0 || table.columnOf(MOODLE_ID_TITLE) >= 0) return [];
   const title = table.header.find((text, column) =>
     ID_LIKE_TITLE.test(text) && !/phone|github/i.test(text) && !accounts.includes(column));
   if (title === undefined) return [];
@@ -207,6 +210,7 @@ export function studentsInTable(table: Table): readonly ListedLine[] {
   const [names, emails] = [column(...ROSTER_TITLES.name), column(...ROSTER_TITLES.email)];
   const ids = idColumn(naming.id);
   const canvasIds = idColumn(naming.canvasId).map(canvasNumber);
+  const moodleIds = idColumn(table.columnOf(MOODLE_ID_TITLE)).map(text => /^\d+$/.exec(text)?.[0]);
   const sections = column(...ROSTER_TITLES.section);
   return table.rows.map((_, row) => {
     const accounts = [...new Set(accountColumns.flatMap(cells => cells[row] || []))];
@@ -214,7 +218,7 @@ export function studentsInTable(table: Table): readonly ListedLine[] {
     const facts = {
       id: ids[row], name: isCanvas ? name.replace(/^([^,]+), *([^,]+)$/, '$2 $1') : name,
       section: sections[row], email: emails[row] || accounts.find(isAddress),
-      canvasId: canvasIds[row],
+      canvasId: canvasIds[row], moodleId: moodleIds[row],
     };
     const known = Object.entries(facts).filter(([, value]) => value);
     // Only an id can be followed through a spreadsheet's changes, so a lone number serves as one.
@@ -230,5 +234,6 @@ function areTwoStudents(one: Student, other: Student): boolean {
   // A spreadsheet makes 7 of 007, and siblings have a name in common.
   const haveOtherNames = isNumericId(one.id ?? '') ? !mayHaveSameName(one, other)
     : haveNoNameInCommon(one.name ?? '', other.name ?? '');
-  return addresses.size > 1 || haveOtherNames;
+  const accounts = new Set([one.moodleId, other.moodleId].flatMap(number => number ?? []));
+  return addresses.size > 1 || accounts.size > 1 || haveOtherNames;
 }

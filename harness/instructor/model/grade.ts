@@ -195,6 +195,8 @@ export interface Student {
   readonly section?: string;
   /** Canvas's own number of the student, which names of downloads have: no other platform's. */
   readonly canvasId?: string;
+  /** The number of her account in the course's Moodle. It stays when her e-mail changes. */
+  readonly moodleId?: string;
   /** Other names of the student in a course's class list. */
   readonly logins?: readonly string[];
 }

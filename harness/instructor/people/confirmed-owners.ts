@@ -38,7 +38,7 @@ export class ConfirmedOwners {
   /** One clone's class list may know more of a student, so the surest common field decides. */
   private isSameStudent(...students: readonly [Student, Student]): boolean {
     const [one, other] = students.map(student => this.ids.withCurrentId(student));
-    const field = (['id', 'email', 'canvasId', 'name'] as const)
+    const field = (['id', 'moodleId', 'email', 'canvasId', 'name'] as const)
       .find(key => one![key] !== undefined && other![key] !== undefined);
     return field !== undefined && one![field]!.toLowerCase() === other![field]!.toLowerCase();
   }

@@ -204,7 +204,8 @@ export class MarkedStudent implements SoughtStudent {
   }
 
   is(student: Student, submission = ''): boolean {
-    const hasKey = (student.id ?? student.email ?? student.canvasId) !== undefined;
+    const hasKey =
+      (student.id ?? student.email ?? student.canvasId ?? student.moodleId) !== undefined;
     if (!hasKey && this.isOthersName(student.name ?? '')) return this.ownsSubmission(submission);
     return this.tombstone.recognizes(student) ?? this.isCalled(submission);
   }

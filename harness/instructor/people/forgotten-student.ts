@@ -102,6 +102,7 @@ export class ForgottenStudent {
       id: keysOfKind('id'),
       email: keysOfKind('email'),
       canvas: keysOfKind('canvas'),
+      ...keysOfKind('moodle').length > 0 && {moodle: keysOfKind('moodle')},
       login: student?.logins ?? [],
       name: [...new Set([...fullNames].map(fullNameKey))].filter(name => !namesOfOthers.has(name)),
       mailbox: keysOfKind('email').map(email => email.split('@')[0]!)

@@ -156,15 +156,16 @@ function idKey({id = ''}: Student): string {
 }
 
 function lineKey(student: Student): string {
-  const {name, email, canvasId, logins} = student;
-  return JSON.stringify([idKey(student), name, email, canvasId, logins]);
+  const {name, email, canvasId, moodleId, logins} = student;
+  return JSON.stringify([idKey(student), name, email, canvasId, moodleId, logins]);
 }
 
-/** The e-mail, the logins and the Canvas number, which all stay when an id is corrected. */
-export function accountKeys({email, canvasId, logins = []}: Student): readonly string[] {
+/** The e-mail, the logins and a platform's number, which all stay when an id is corrected. */
+export function accountKeys({email, canvasId, moodleId, logins = []}: Student): readonly string[] {
   const words = [...email === undefined ? [] : [email], ...logins];
   const keys = words.map(word => plainKey(word).replace(/^#/, ''));
   if (canvasId !== undefined) keys.push(`canvas ${canvasId}`);
+  if (moodleId !== undefined) keys.push(`moodle ${moodleId}`);
   return [...new Set(keys)];
 }
 

@@ -12,9 +12,11 @@ import {plainKey} from '../model/name-keys';
 export const PLACEHOLDER = /^(?:[^\p{L}\p{N}]*|n\/a|n\.a\.?|none|null|unknown|tbd|#n\/a)$/iu;
 
 /** The surest first. */
-export function certainKeysOf({id, email, canvasId}: Student): readonly string[] {
-  return [certainKey('email', email), certainKey('canvas', canvasId), certainKey('id', id)]
-    .filter(key => key !== undefined);
+export function certainKeysOf({id, email, canvasId, moodleId}: Student): readonly string[] {
+  return [
+    certainKey('email', email), certainKey('canvas', canvasId), certainKey('moodle', moodleId),
+    certainKey('id', id),
+  ].filter(key => key !== undefined);
 }
 
 function certainKey(kind: string, value: string | undefined): string | undefined {

@@ -31,12 +31,16 @@ export class Person {
   /** Submissions that only a name has given to this person. */
   readonly matchedByName = new Set<string>();
 
+  /** @param rank is lower for a person whom a list names that counts more. */
+  constructor(public rank = 0) {}
+
   /** All ids that were this student's and are nobody else's, in lower case. */
   get ids(): readonly string[] {
     return [...this.keys].filter(key => key.startsWith('id ')).map(key => key.slice('id '.length));
   }
 
   absorb(other: Person): void {
+    this.rank = Math.min(this.rank, other.rank);
     if (other.student !== undefined) this.student = {...other.student, ...this.student};
     for (const key of other.keys) this.keys.add(key);
     for (const name of other.matchedByName) this.matchedByName.add(name);
@@ -127,10 +131,14 @@ export class Register {
       const named = this.byKey.get(byName[0] ?? '');
       const fits = named !== undefined && !differ(named.keys, certain) &&
         !(certain.length > 0 && named.namedIn.has(list));
-      return fits ? named : new Person();
+      return fits ? named : new Person(this.byKey.size);
     }
     for (const other of others) {
-      if (!areTwo(first, other) && !differ(first.keys, other.keys, ['id'])) this.join(first, other);
+      if (areTwo(first, other) || differ(first.keys, other.keys, ['id'])) continue;
+      // Moodle's number joins her old and new address. The list that counts more says which holds.
+      const isOtherNewer = keys.student?.moodleId !== undefined && other.rank < first.rank;
+      if (isOtherNewer) first.student = {...first.student, ...other.student};
+      this.join(first, other);
     }
     return first;
   }
@@ -139,7 +147,7 @@ export class Register {
   private renamed({certain}: Keys, list: SightingList): Person | undefined {
     if (list.isClassList !== true) return undefined;
     return certain.flatMap(key => this.byKey.get(key) ?? []).find(person =>
-      !person.namedIn.has(list) && !differ(person.keys, certain, ['id', 'canvas']) &&
+      !person.namedIn.has(list) && !differ(person.keys, certain, ['id', 'canvas', 'moodle']) &&
       certain.some(key => !key.startsWith('email ') && person.keys.has(key)));
   }
 
@@ -263,14 +271,14 @@ function contradicts(
   if (haveNoNameInCommon(one, other)) {
     // A platform's name for a student may be a login, and a student may have several of those.
     const hasLogin = !isFullName(one) || !isFullName(other);
-    const kinds = hasLogin && !hasSingleLogin ? ['id', 'email', 'canvas'] : KEY_KINDS;
+    const kinds = hasLogin && !hasSingleLogin ? ['id', 'email', 'canvas', 'moodle'] : KEY_KINDS;
     return differ(person.keys, certain, kinds);
   }
   return differ(person.keys, certain, ['id']) && !isSameName(one, other) &&
     !byName.some(key => person.keys.has(key));
 }
 
-const KEY_KINDS = ['id', 'email', 'canvas', 'account'] as const;
+const KEY_KINDS = ['id', 'email', 'canvas', 'moodle', 'account'] as const;
 
 /** Whether both have a number, or an address, and not the same. */
 function differ(

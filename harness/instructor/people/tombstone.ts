@@ -40,11 +40,12 @@ export class Tombstone {
   }
 
   /** The surest fact that both sides have decides. Returns undefined if they have none. */
-  recognizes({id, email, canvasId, name = ''}: Student): boolean | undefined {
+  recognizes({id, email, canvasId, moodleId, name = ''}: Student): boolean | undefined {
     if (this.has(email, 'email') && this.has(name, 'name')) return true;
     if (this.has(name, 'name') && this.hasSimilarId(id)) return true;
     const facts = [
-      ['id', id], ['canvas', canvasId], ['email', email], ['name', isFullName(name) ? name : ''],
+      ['id', id], ['canvas', canvasId], ['moodle', moodleId], ['email', email],
+      ['name', isFullName(name) ? name : ''],
     ] as const;
     for (const [kind, word] of facts) {
       const hashes = this.marks[kind] ?? [];
