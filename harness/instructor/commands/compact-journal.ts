@@ -20,6 +20,8 @@ import {VERDICTS} from '../model/verdicts-folder';
 export interface Compacted {
   readonly bytesBefore: number;
   readonly bytesAfter: number;
+  /** The numbers of the lines that could not be read. They are gone. */
+  readonly damaged: readonly number[];
 }
 
 /** @throws CannotWrite, FolderInUse */
@@ -28,14 +30,14 @@ export function compactJournal(file: string): Compacted {
   try {
     const bytesBefore = fs.statSync(file).size;
     const handIns = new HandIns();
-    handIns.read(file);
+    const {damaged} = handIns.read(file);
     writeJournal(file, linesThatStand(runsThatStand(handIns), handIns));
     if (!isShardJournal(file)) {
       removeUnusedFailures(path.dirname(file));
       tidyKeptWithin(path.dirname(file));
     }
     forgetOtherKits(path.join(path.dirname(file), VERDICTS), verdictRoomsDigest());
-    return {bytesBefore, bytesAfter: fs.statSync(file).size};
+    return {bytesBefore, bytesAfter: fs.statSync(file).size, damaged};
   } finally {
     unlock();
   }

@@ -8,6 +8,7 @@ import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {compactJournal} from './compact-journal';
+import {refuseOpenDamage} from './course-items';
 import {CourseChange} from './course-reports';
 import {sizesInWords} from './grade-compact';
 
@@ -16,10 +17,10 @@ export async function courseCompactCommand(options: CourseOption): Promise<void>
   await leave(0);
 }
 
-/** @throws CannotWrite, FolderInUse */
+/** @throws WrongUse, CannotWrite, FolderInUse */
 export function compactCourse(course: CourseFolder): void {
   const change = new CourseChange(course);
-  change.journal.record();
+  refuseOpenDamage(change.record());
   const sizes = sizesInWords(compactJournal(change.journal.file));
   change.finish(change.record(), `The journal had ${sizes}.`);
 }

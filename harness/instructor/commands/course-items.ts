@@ -8,6 +8,7 @@
  * Read next: result-items.ts; course-notes.ts; gradebook-items.ts; reports/items/flag-items.ts.
  */
 import path from 'node:path';
+import {WrongUse} from '../../system/wrong-use';
 import type {CourseFolder} from '../course-folder/course';
 import {conflictedCopies, notesOnConflictedFiles, notesOnSize} from '../course-folder/sharing';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
@@ -114,6 +115,13 @@ function findDamage(grades: ClassGrades): readonly Item[] {
   const subjects = lines.map(line => ({name: `line ${line}`, shown: `${line}`, labs: ALL_LABS}));
   return advisingItem({cause, advice}, subjects, 'record')
     .flatMap(item => offerConfirmation(item, {kind: 'damage', facts: lines}, grades));
+}
+
+/** A rewritten journal has no damaged lines, so their item would vanish. @throws WrongUse */
+export function refuseOpenDamage(grades: ClassGrades): void {
+  if (findDamage(grades).length === 0) return;
+  throw new WrongUse('this would delete the lines of results/journal.jsonl that cannot be read ' +
+    `(${grades.journal!.damaged.join(', ')}). Settle them first: course status record`);
 }
 
 function findUnmerged(course: CourseFolder): readonly Item[] {

@@ -8,6 +8,7 @@ import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {forgetInFiles} from '../course-folder/forget-files';
 import {nameList} from '../people/name-list';
+import {refuseOpenDamage} from './course-items';
 import {CourseChange} from './course-reports';
 import {actNumberFrom, forgetIn, undoIn} from './grade-undo';
 import type {ForgetOptions, Results} from './grade-undo';
@@ -44,6 +45,7 @@ function resultsOfCourse(course: CourseFolder): Results {
     grades: () => change.journal.currentGrades(),
     isEditedSince: act => change.journal.isEditedSince(act),
     recordEdits: () => change.tellMovesOfEdits(change.record()),
+    refuseRewriting: () => refuseOpenDamage(change.journal.currentGrades()),
     async forgetElsewhere(student) {
       const changed = await forgetInFiles(course, student);
       change.say(`Removed from: ${nameList(['results/', ...changed])}`);

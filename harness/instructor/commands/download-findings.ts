@@ -180,14 +180,14 @@ function appendDoubt({outFolder, shard}: ResultsPlace, finding: DoubtLine['findi
   let journal: Journal | undefined;
   try {
     const handIns = new HandIns();
-    const {wholeBytes} = handIns.read(file);
+    handIns.read(file);
     const {doubts} = handIns;
     // The line must be the newest, even if another machine's clock was ahead.
     const ms = Math.max(Date.now(), ...doubts.map(({at}) => Date.parse(at) + 1));
     const line = new ForgottenFilter([journalFile(outFolder)])
       .filterDoubt({kind: 'doubt', schema: 9, at: new Date(ms).toISOString(), finding});
     if (listNewest(doubts).some(known => isDeepStrictEqual(known, line.finding))) return doubts;
-    journal = new Journal(file, wholeBytes);
+    journal = new Journal(file);
     journal.append(line);
     return [...doubts, line];
   } finally {

@@ -15,7 +15,10 @@ import type {Compacted} from './compact-journal';
 export async function gradeCompactCommand(folders: readonly string[]): Promise<void> {
   try {
     for (const file of folders.flatMap(journalFilesOf)) {
-      print(`${path.relative(process.cwd(), file)}: ${sizesInWords(compactJournal(file))}`);
+      const compacted = compactJournal(file);
+      print(`${path.relative(process.cwd(), file)}: ${sizesInWords(compacted)}`);
+      const {damaged} = compacted;
+      if (damaged.length > 0) print(`Removed the lines that cannot be read: ${damaged.join(', ')}`);
     }
   } catch (error) {
     if (error instanceof CannotMerge || error instanceof FolderInUse) {

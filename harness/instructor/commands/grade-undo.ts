@@ -46,6 +46,8 @@ export interface Results {
   grades(): ClassGrades | undefined;
   readonly isEditedSince?: (act: ActLine) => boolean;
   recordEdits?(): void;
+  /** @throws WrongUse if a rewrite of the journal would lose something. */
+  refuseRewriting?(): void;
   /** Follows the journal's rewrite. Returns files outside the folder that name the student. */
   forgetElsewhere(student: SoughtStudent): Promise<readonly string[]>;
   /** Writes the reports, and prints the points that have moved. */
@@ -113,6 +115,7 @@ export async function forgetIn(
   }
   const people = results.grades()?.people;
   const {label} = findStudent(people && widenPeople(people, word, journal), word);
+  results.refuseRewriting?.();
   const question = `Remove all data of ${escapeControls(label)}? It cannot be undone.`;
   if (!yes && isAtTerminal() && !await isConfirmed(question)) {
     throw new WrongUse('nothing was removed');

@@ -39,7 +39,6 @@ import type {OwnerChange} from './team-edits';
 interface JournalState {
   /** It changes whenever the file does. */
   readonly stamp: string;
-  readonly wholeBytes: number;
   readonly handIns: HandIns;
   readonly filter: ForgottenFilter;
   grades(): ClassGrades | undefined;
@@ -152,7 +151,7 @@ export class CourseJournal {
       const state = this.read();
       this.append(lines);
       state.handIns.given.push(...lines);
-      this.state = {...state, stamp: this.stamp(), wholeBytes: fs.statSync(this.file).size};
+      this.state = {...state, stamp: this.stamp()};
       if (this.reunitedStamp === state.stamp) this.reunitedStamp = this.state.stamp;
     });
   }
@@ -201,7 +200,7 @@ export class CourseJournal {
   }
 
   private append(lines: readonly JournalLine[]): void {
-    const journal = new Journal(this.file, this.read().wholeBytes);
+    const journal = new Journal(this.file);
     try {
       journal.appendAll(lines);
     } finally {
@@ -243,7 +242,7 @@ export class CourseJournal {
     const people = changesPeople ? undefined : before.grades()!.people;
     const unchanged = findUnchangedGrades(before.grades()!, act);
     this.state = {
-      ...before, stamp: this.stamp(), wholeBytes: fs.statSync(this.file).size, handIns,
+      ...before, stamp: this.stamp(), handIns,
       grades: computedOnce(() => wholeClassGrades(handIns, people, unchanged)),
     };
     this.reunitedStamp = this.state.stamp;
@@ -284,7 +283,7 @@ function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Per
 function readJournal(file: string, stamp: string): JournalState {
   const handIns = new HandIns();
   const filter = new ForgottenFilter([file]);
-  const {wholeBytes} = handIns.read(file, {filter});
+  handIns.read(file, {filter});
   handIns.dropSamples();
   const upgraded = computedOnce(() => {
     const stored = handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
@@ -292,7 +291,7 @@ function readJournal(file: string, stamp: string): JournalState {
     return {acts, grades: acts.length === 0 ? stored : wholeClassGrades(withActs(handIns, acts))};
   });
   return {
-    stamp, wholeBytes, handIns, filter,
+    stamp, handIns, filter,
     grades: () => upgraded().grades, listUpgrades: () => upgraded().acts,
   };
 }

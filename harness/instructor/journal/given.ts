@@ -124,9 +124,7 @@ export function appendGivenLines(file: string, lines: readonly GivenLine[]): voi
   const unlock = lockResults(file);
   let journal: Journal | undefined;
   try {
-    let wholeBytes = 0;
-    for (const text of wholeLinesIn(file)) wholeBytes += text.length + 1;
-    journal = new Journal(file, wholeBytes);
+    journal = new Journal(file);
     journal.appendAll(lines);
   } finally {
     journal?.close();

@@ -33,9 +33,7 @@ export interface Place {
 }
 
 export interface ReadJournal {
-  /** Bytes up to the end of the last whole line. */
-  readonly wholeBytes: number;
-  /** Numbers of lines before that which cannot be read. */
+  /** The numbers of the lines that cannot be read. */
   readonly damaged: readonly number[];
 }
 
@@ -61,8 +59,9 @@ export function readLines(
     const place = {file, start: end, bytes: text.length};
     number++;
     end += text.length + 1;
-    if (isTestsLine(text)) continue;
-    const stored = parseStored(text.toString('utf8'));
+    const json = text.toString('utf8').trimEnd();
+    if (json === '' || isTestsLine(text) && json.endsWith('}')) continue;
+    const stored = parseStored(json);
     const line = stored && unpackIfSound(stored, lists);
     if (line === undefined) damaged.push(number);
     else {
@@ -72,7 +71,7 @@ export function readLines(
       visit(whole, line === stored ? place : {...place, lists}, text);
     }
   }
-  return {wholeBytes: end, damaged};
+  return {damaged};
 }
 
 function refuseNewer(line: JournalLine, file: string): void {
@@ -129,7 +128,7 @@ export function lineAt({file, start, bytes, lists = testListsIn(file)}: Place): 
 }
 
 /**
- * Without their ends. What stands behind the last end is torn, and is none.
+ * Yields the lines without their ends. The last line need not have one.
  *
  * Each is good until the next is asked for: all chunks are read into the same memory.
  */
@@ -142,7 +141,7 @@ export function* wholeLinesIn(file: string): Generator<Buffer> {
     let begun: readonly Buffer[] = [];
     for (;;) {
       const bytes = fs.readSync(handle, chunk, 0, chunk.length, null);
-      if (bytes === 0) return;
+      if (bytes === 0) break;
       let start = 0;
       for (;;) {
         const end = chunk.subarray(0, bytes).indexOf(NEWLINE, start);
@@ -154,6 +153,7 @@ export function* wholeLinesIn(file: string): Generator<Buffer> {
       }
       if (start < bytes) begun = [...begun, Buffer.from(chunk.subarray(start, bytes))];
     }
+    if (begun.length > 0) yield Buffer.concat(begun);
   } finally {
     fs.closeSync(handle);
   }

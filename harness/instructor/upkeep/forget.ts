@@ -25,7 +25,7 @@ import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {lockResults} from '../journal/journal';
 import type {JournalLine, Member, PeopleLine, RunLine} from '../journal/journal';
-import {lineHash, readLines, wholeLinesIn} from '../journal/journal-lines';
+import {lineHash, wholeLinesIn} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
 import {studentsOf} from '../model/grade';
 import type {Student} from '../model/grade';
@@ -64,15 +64,15 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     const tombstone = new Tombstone(newActId());
     const rewrite = new Rewrite(student, people, tombstone);
     writeJournal(draft, rewrite.lines(handIns));
-    const {pairs, wholeBytes} = compareWith(draft, others);
+    const pairs = compareWith(draft, others);
     const staying = new Set(Array.from(wholeLinesIn(draft), lineHash));
     const dropped = Array.from(wholeLinesIn(file), lineHash).filter(hash => !staying.has(hash));
     const shared = [...rewrite.renamed.keys()].filter(name => student.ofOthers.has(name));
     const marks = tombstone.hashWords({...student.wordsByKind(), shared, typed: [word]});
     const act = newAct({type: 'forget', kept: pairs.flatMap(lostDueDates), dropped, marks});
     const number = (handIns.history.at(-1)?.number ?? 0) + 1;
-    appendAct(draft, wholeBytes, {...act, id: tombstone.id, number});
-    refuseMoves(compareWith(draft, others).pairs, label);
+    appendAct(draft, {...act, id: tombstone.id, number});
+    refuseMoves(compareWith(draft, others), label);
     rename(draft, file);
     syncFolder(folder);
     // The next reports take the others' marks from an older kit's memory, and then remove it.
@@ -89,19 +89,16 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
 export function readmitInResults(file: string, lifts: readonly string[], id: string): void {
   const unlock = lockResults(file);
   try {
-    const {wholeBytes} = readLines(file, () => undefined);
-    appendAct(file, wholeBytes, {...newAct({type: 'readmit', lifts}), id});
+    appendAct(file, {...newAct({type: 'readmit', lifts}), id});
   } finally {
     unlock();
   }
 }
 
-function compareWith(draft: string, before: readonly StudentPoints[]): {
-  readonly pairs: readonly StudentPair[]; readonly wholeBytes: number;
-} {
+function compareWith(draft: string, before: readonly StudentPoints[]): readonly StudentPair[] {
   const handIns = new HandIns();
-  const {wholeBytes} = handIns.read(draft);
-  return {wholeBytes, pairs: pairStudents(before, pointsByStudent(wholeClassGrades(handIns)))};
+  handIns.read(draft);
+  return pairStudents(before, pointsByStudent(wholeClassGrades(handIns)));
 }
 
 function lostDueDates({before, after}: StudentPair): readonly ExtendEntry[] {

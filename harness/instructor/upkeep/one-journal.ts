@@ -89,13 +89,13 @@ function appendMissing(file: string, gathering: Gathering): void {
   const {sources, filter, further, act} = gathering;
   if (sources.length + further.length === 0) return;
   const known = new HandIns();
-  const {wholeBytes} = known.read(file);
+  known.read(file);
   const named = known.all.flatMap(({grading}) => grading?.failures ?? []);
   const lines: JournalLine[] = [];
   let journal: Journal | undefined;
   const write = (): void => {
     if (lines.length === 0) return;
-    (journal ??= new Journal(file, wholeBytes, act)).appendAll(lines.splice(0));
+    (journal ??= new Journal(file, act)).appendAll(lines.splice(0));
   };
   try {
     for (const source of sources) {

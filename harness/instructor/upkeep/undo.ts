@@ -57,9 +57,9 @@ export function undoAct(
     }
     const undo = {...newAct({type: 'undo', undoes: entry.act.id}), id};
     const handIns = new HandIns();
-    const {wholeBytes} = handIns.read(file);
+    handIns.read(file);
     refuseIfBuiltOn(handIns, history, undo);
-    appendAct(file, wholeBytes, undo);
+    appendAct(file, undo);
     return entry;
   } finally {
     unlock();
@@ -67,8 +67,8 @@ export function undoAct(
 }
 
 /** The caller has locked the journal. @throws CannotWrite */
-export function appendAct(file: string, wholeBytes: number, act: ActLine): void {
-  const journal = new Journal(file, wholeBytes);
+export function appendAct(file: string, act: ActLine): void {
+  const journal = new Journal(file);
   try {
     journal.append(act);
   } finally {

@@ -140,7 +140,7 @@ class Term {
     act: ActLine, run: RunLine, items: readonly Item[], lineOf: (item: Item) => FoundLine,
   ): void {
     const file = journalFile(this.course.resultsFolder);
-    const journal = new Journal(file, fs.statSync(file).size, act);
+    const journal = new Journal(file, act);
     try {
       journal.append(run);
       for (const item of items) journal.append(lineOf(item));

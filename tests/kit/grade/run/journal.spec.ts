@@ -28,7 +28,7 @@ describe('a journal', () => {
 
   function read(): {
     readonly lines: readonly JournalLine[]; readonly places: readonly Place[];
-    readonly wholeBytes: number; readonly damaged: readonly number[];
+    readonly damaged: readonly number[];
   } {
     const lines: JournalLine[] = [];
     const places: Place[] = [];
@@ -40,7 +40,7 @@ describe('a journal', () => {
   }
 
   function write(lines: readonly JournalLine[]): void {
-    const journal = new Journal(file, read().wholeBytes);
+    const journal = new Journal(file);
     for (const line of lines) journal.append(line);
     journal.close();
   }
@@ -61,18 +61,31 @@ describe('a journal', () => {
     expect(read().places.map(lineAt)).to.deep.equal(long);
   });
 
-  it('that was torn anywhere in its last line goes on behind the last whole one', () => {
+  it('keeps and lists a torn last line, and goes on below it', () => {
     write(LINES);
     const whole = fs.readFileSync(file);
     const lastBut = whole.lastIndexOf('\n', whole.length - 2) + 1;
     const middle = Math.floor((lastBut + whole.length) / 2);
-    for (const length of [lastBut + 1, middle, whole.length - 1]) {
-      fs.writeFileSync(file, whole.subarray(0, length));
-      expect(read().lines).to.deep.equal(LINES.slice(0, 2));
+    for (const length of [lastBut + 1, middle, whole.length - 2]) {
+      const torn = whole.subarray(0, length);
+      const damaged = [String(torn).split('\n').length];
+      fs.writeFileSync(file, torn);
+      expect(read()).to.deep.include({lines: LINES.slice(0, 2), damaged});
       write(LINES.slice(2));
-      expect(fs.readFileSync(file).equals(whole)).to.equal(true);
+      expect(read()).to.deep.include({lines: LINES, damaged});
+      expect(fs.readFileSync(file).subarray(0, length).equals(torn)).to.equal(true);
     }
   });
+
+  for (const ending of ['', '\r', '\n\n', '\n  ']) {
+    it(`counts a last line that an editor has ended with ${JSON.stringify(ending)}`, () => {
+      write(LINES.slice(0, 2));
+      fs.writeFileSync(file, fs.readFileSync(file, 'utf8').trimEnd() + ending);
+      expect(read().places.map(lineAt)).to.deep.equal(LINES.slice(0, 2));
+      write(LINES.slice(2));
+      expect(read()).to.deep.include({lines: LINES, damaged: []});
+    });
+  }
 
   it('says which of its lines cannot be read, and reads the others', () => {
     write(LINES);
@@ -87,7 +100,7 @@ describe('a journal', () => {
       require(${JSON.stringify(path.resolve('harness/host/register.js'))});
       const {Journal} = require(${JSON.stringify(
         path.resolve('harness/instructor/journal/journal.ts'))});
-      const journal = new Journal(${JSON.stringify(file)}, 0);
+      const journal = new Journal(${JSON.stringify(file)});
       journal.append({kind: 'run', members: [], text: 'x'.repeat(3000)});
       try { journal.append({kind: 'run', members: [], text: 'x'.repeat(9000)}); }
       catch (error) { process.stdout.write(error.name + ': ' + error.message); }`;
@@ -95,13 +108,13 @@ describe('a journal', () => {
       encoding: 'utf8', env: {...process.env, FLOTILLA_CACHE: ''},
     });
     expect(stdout, stderr).to.match(/^CannotWrite: cannot write .*journal\.jsonl: EFBIG/);
-    const {lines, wholeBytes, damaged} = read();
+    const {lines, damaged} = read();
     expect([lines.length, damaged.length]).to.deep.equal([1, 0]);
-    expect(fs.statSync(file).size).to.equal(wholeBytes);
+    expect(fs.readFileSync(file, 'utf8')).to.match(/^.*\n$/);
   });
 
   it('that cannot be opened is told as that', () => {
-    expect(() => new Journal(path.join(folder, 'no/journal.jsonl'), 0)).to.throw(CannotWrite);
+    expect(() => new Journal(path.join(folder, 'no/journal.jsonl'))).to.throw(CannotWrite);
   });
 
   it('is found with its shards\' ones, and with what a merge of earlier kits left', () => {

@@ -40,7 +40,7 @@ const LINES: readonly JournalLine[] = [
 
 function packedJournal(lines = LINES, name = 'journal.jsonl'): string {
   const file = path.join(path.dirname(writtenJournal([])), name);
-  const journal = new Journal(file, 0);
+  const journal = new Journal(file);
   journal.appendAll(lines);
   journal.close();
   return file;
