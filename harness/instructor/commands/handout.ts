@@ -36,6 +36,7 @@ import {writeHandout} from './release-words';
 import {releasedVersions} from './unreleased';
 import {leave, print} from '../../cli/leave';
 import {swallowed} from '../../cli/options';
+import {STOP_SIGNALS} from '../../system/exit-on-signals.js';
 import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import type {Policy} from '../model/policy';
@@ -98,7 +99,7 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
       ...pages === undefined ? [] : notesOnOwnPages(pages),
       ...checkReleasedText(building.last, choice, {course, anyway: options.anyway === true}),
     ];
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    for (const signal of STOP_SIGNALS) {
       process.once(signal, () => void leave(EXIT.interrupted));
     }
     if (policy !== undefined) choice = await withCourse(choice, policy, {out, extent});
