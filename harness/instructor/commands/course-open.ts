@@ -1,11 +1,13 @@
 /**
  * `flotilla course open`: serves a lab's pages for marking, until Ctrl-C.
  *
- * Promises: it changes no report unless the journal is ahead of them.
+ * Promises: it changes no report unless the journal is ahead of them. No Ctrl-C ends it
+ * before the reports are written.
  * Read next: open/marking-server.ts; open/live-course.ts; open/results-follower.ts.
  */
 import crypto from 'node:crypto';
 import {leave, print} from '../../cli/leave';
+import {playerScript} from '../../player/inline-parts';
 import {WrongUse} from '../../system/wrong-use';
 import {servedUntilStopped} from '../../tutor/play/served-page';
 import {escapeControls} from '../../world/text-layout';
@@ -48,6 +50,8 @@ export async function courseOpenCommand(
   const live = new LiveCourse(folder, lab);
   const server = new MarkingServer(live);
   server.prepare();
+  // Ctrl-C also ends the bundler's process, and the last reports need this script.
+  playerScript();
   const beginning = {
     before: pointsByStudent(live.read().journal.recordedGrades()),
     forgets: listForgets(live.read().grades),
@@ -57,7 +61,7 @@ export async function courseOpenCommand(
   if (beginning.takesUpRules) live.read().journal.record();
   const follower = new ResultsFollower(live, line => print(escapeControls(line)));
   await servedUntilStopped(server, `Lab ${lab} is ready for marking.\n`, options.port,
-    {usualPort: choosePort(folder, lab)});
+    {usualPort: choosePort(folder, lab), again: () => print('Finishing the reports first.')});
   await follower.stop();
   finishReports(live, beginning);
   await leave(0);

@@ -15,13 +15,15 @@ import {WrongUse} from '../../system/wrong-use';
  * @param says lines before the address.
  * @param port as the person gave it.
  * @param usualPort is taken if it is free and the person gave none.
+ * @param again is called at each further Ctrl-C.
  */
 export async function servedUntilStopped(
-  server: KeyedServer, says: string, port: string | undefined, {usualPort = 0} = {},
+  server: KeyedServer, says: string, port: string | undefined,
+  {usualPort = 0, again = (): void => process.exit(EXIT.interrupted)} = {},
 ): Promise<void> {
   const address = port === undefined
     ? await server.listen(usualPort).catch(() => server.listen()) : await listen(server, port);
-  const interrupts = new Interrupts(() => process.exit(EXIT.interrupted)).listen();
+  const interrupts = new Interrupts(again).listen();
   const proxied = proxiedAddress(address, process.env);
   process.stdout.write(`${says}Open ${address}\n${
     proxied === undefined ? '' : `or, in a browser elsewhere, ${proxied}\n`}Ctrl-C ends it.\n`);

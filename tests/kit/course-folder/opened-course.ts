@@ -18,8 +18,8 @@ export class OpenedCourse {
   private readonly command: ChildProcessWithoutNullStreams;
   private editCount = 0;
 
-  private constructor(words: readonly string[]) {
-    this.command = spawn(process.execPath, words);
+  private constructor(words: readonly string[], hasOwnGroup: boolean) {
+    this.command = spawn(process.execPath, words, {detached: hasOwnGroup});
     for (const stream of [this.command.stdout, this.command.stderr]) {
       stream.on('data', chunk => {
         this.output += String(chunk);
@@ -30,13 +30,13 @@ export class OpenedCourse {
 
   /** @param preload a script that runs in the command's process before the command. */
   static async start(
-    folder: string, {lab = 1, preload = '', port = ''} = {},
+    folder: string, {lab = 1, preload = '', port = '', hasOwnGroup = false} = {},
   ): Promise<OpenedCourse> {
     const opened = new OpenedCourse([
       ...preload === '' ? [] : ['-r', preload],
       program, 'course', 'open', String(lab), '--course', folder,
       ...port === '' ? [] : ['--port', port],
-    ]);
+    ], hasOwnGroup);
     await eventually('the command prints its address', () => {
       if (opened.command.exitCode !== null) throw new Error(opened.output);
       return ADDRESS.test(opened.output);
@@ -75,6 +75,12 @@ export class OpenedCourse {
     const options = {method: 'POST', body: JSON.stringify(edit)};
     const response = await fetch(this.address + MARKING_PATHS.save, options);
     return await response.json() as EditAnswer;
+  }
+
+  /** A terminal signals the command's children too. This needs `hasOwnGroup`. */
+  pressCtrlC(): Promise<number | string> {
+    process.kill(-this.command.pid!, 'SIGINT');
+    return within('the command ends', this.ended, () => this.output);
   }
 
   stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | string> {
