@@ -70,7 +70,7 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   const earlier = findEarlierFile(cells, given, location);
   const isColleagues = reading.copy === true && earlier !== undefined &&
     earlier.lacking.length + earlier.replaced.length > 0;
-  const {copy, lacking = [], replaced = [], isAmbiguous = false} =
+  const {copy, lacking = [], replaced = [], losing = []} =
     (isColleagues ? undefined : earlier) ?? {};
   const isAnswered = reading.correction === true || reading.removeMissing === true;
 
@@ -93,7 +93,7 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
     repeated: !isOnlyRepeated || repeated.some(isRefusedValue) ? repeated : [],
     earlierKeeps: given.filter(({cell}) => cell === KEEP),
     seenBySubject: Map.groupBy(seen, ({subject}) => subject),
-    ambiguous: isAmbiguous && !isAnswered ? lacking.map(describe) : [],
+    ambiguous: isAnswered ? [] : losing.map(describe),
     copy,
     notes: [
       ...repeated.flatMap(cell => noteOnRepeat(cell, grades) ?? []),

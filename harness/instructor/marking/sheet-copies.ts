@@ -3,8 +3,7 @@
  *
  * The file may lack values that were given from its path. A correction removes those, and a copy
  * leaves them.
- * Promises: pure. Without an option, values are taken back only in one row, and only if no other
- * row was edited.
+ * Promises: pure. Only the user can say which it is, so no value is taken back without an option.
  * Read next: sheet-changes.ts.
  */
 import type {ActLine} from '../journal/acts';
@@ -37,8 +36,8 @@ export interface EarlierFile {
   readonly lacking: readonly ComparedCell[];
   /** The cells that it gave a value, and that now hold another one. */
   readonly replaced: readonly ComparedCell[];
-  /** True if only the user can say whether those values should go. */
-  readonly isAmbiguous: boolean;
+  /** The lacking cells, and the replaced comments that have lost a line. */
+  readonly losing: readonly ComparedCell[];
 }
 
 /** The oldest comes first. */
@@ -61,7 +60,7 @@ export function findEarlierFile(
   cells: readonly ComparedCell[], given: readonly EarlierCell[], location: string,
 ): EarlierFile | undefined {
   const files = given.map(({file}) => file).filter(file => file.location === location);
-  const [best, next] = [...new Set(files.reverse().map(({copy}) => copy))]
+  const [best] = [...new Set(files.reverse().map(({copy}) => copy))]
     .map(copy => ({copy, keptCount: countKeptEdits(cells, copy)}))
     .sort((a, b) => b.keptCount - a.keptCount);
   if (best === undefined) return undefined;
@@ -73,10 +72,13 @@ export function findEarlierFile(
     .filter(cell => !isRefilledReason(cell, copy, edited));
   const replaced = edited
     .filter(cell => !isAsWritten(cell) && !isCurrentValue(cell) && !isNewInCopy(cell, copy));
-  const editedRows = new Set(edited.map(({row}) => row));
-  const isTied = best.keptCount === next?.keptCount;
-  const isAmbiguous = lacking.length > 0 && (editedRows.size > 1 || isTied);
-  return {copy, lacking, replaced, isAmbiguous};
+  const losing = [...lacking, ...replaced.filter(cell => losesComment(cell, copy))];
+  return {copy, lacking, replaced, losing};
+}
+
+function losesComment(cell: ComparedCell, copy: string): boolean {
+  if (cell.cell !== 'comment') return false;
+  return findLastGiven(cell, copy)!.value.split('\n').some(line => !cell.value.includes(line));
 }
 
 /** An emptied adjustment may get other points, and the same reason that the sheet showed. */

@@ -64,17 +64,11 @@ export class CopiesModel {
   }
 
   mustAsk(file: GivenFile): boolean {
-    const lacking = CELLS.filter(cell => this.lacksMarkFromPath(file, cell));
-    const filled = CELLS.filter(cell => this.isNewEdit(file, cell))
-      .filter(cell => file.values.get(cell) !== this.value(cell));
-    return !this.isPathShared(file) && lacking.length > 0 && countRows([...lacking, ...filled]) > 1;
+    return !this.isPathShared(file) && CELLS.some(cell => this.lacksMarkFromPath(file, cell));
   }
 
   mayAsk(file: GivenFile): boolean {
-    if (!CELLS.some(cell => this.lacksEditFromPath(file, cell))) return false;
-    if (this.isPathShared(file)) return true;
-    const last = this.givenAtPath(file).at(-1)!;
-    return countRows(CELLS.filter(cell => last.values.get(cell) !== file.values.get(cell))) > 1;
+    return CELLS.some(cell => this.lacksEditFromPath(file, cell));
   }
 
   allowedValues(file: GivenFile, cell: Cell): readonly string[] {
@@ -136,8 +130,4 @@ export class CopiesModel {
 
 export function isEdited({sheet, values}: GivenFile, cell: Cell): boolean {
   return values.get(cell) !== sheet.values.get(cell);
-}
-
-export function countRows(cells: readonly Cell[]): number {
-  return new Set(cells.map(({row}) => row)).size;
 }

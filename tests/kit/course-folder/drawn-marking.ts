@@ -139,7 +139,7 @@ export class DrawnMarking {
     const sheet = choose(sheets, wish.choice)!;
     const change = isTouched ? this.draft(wish, sheet.known) : undefined;
     const isTyped = change !== undefined && typeIntoSheet(sheet.csv, change, sheet.known);
-    this.printed = await sheet.csv.give();
+    this.printed = await sheet.csv.correct();
     if (!isTyped) return;
     const whole = this.known.completeCells(change, sheet.known.value(change.thing));
     const deed = this.note({changes: [whole]});

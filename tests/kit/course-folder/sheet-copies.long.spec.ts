@@ -38,8 +38,9 @@ describe('a sheet that lacks values which it has given', () => {
     expect(readReviews(trial)).to.deep.equal({...MARKS, s102: 2});
   });
 
-  it('is a correction if one row was emptied, and no other was edited', async () => {
-    expect(await sheet.set('mistake', {comment: ''}).give()).to.match(/Taken back.*Count from/);
+  it('asks even if only one row was emptied', async () => {
+    expect(await refusalOf(sheet.set('mistake', {comment: ''}).give())).to.include('lacks 1 value');
+    expect(await sheet.correct()).to.match(/Taken back.*Count from/);
     expect(gradeOfStudent(trial, 's100').comments).to.equal(undefined);
   });
 
@@ -133,7 +134,7 @@ describe('a sheet that lacks values which it has given', () => {
   it('can be corrected once it was given under its new name', async () => {
     const renamed = sheet.copyTo('final.csv').set('s102', {[REVIEW]: '1'});
     expect(await renamed.give()).not.to.include('Two people');
-    await renamed.set('s100', {[REVIEW]: ''}).give();
+    await renamed.set('s100', {[REVIEW]: ''}).correct();
     expect(readReviews(trial)).to.deep.equal({s101: 3, s102: 1, s104: 0});
   });
 
@@ -159,8 +160,10 @@ describe('a sheet that lacks values which it has given', () => {
     expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2, s102: 1});
   });
 
-  it('names a comment that it has replaced', async () => {
-    expect(await sheet.set('mistake', {comment: 'See the paper.'}).give())
-      .to.match(/Replaced.*Count from 1/);
+  it('asks before it replaces a comment, but not before it adds to one', async () => {
+    await sheet.set('mistake', {comment: 'Count from 1. See Figure 2.'}).give();
+    expect(await refusalOf(sheet.set('mistake', {comment: 'See the paper.'}).give()))
+      .to.match(/Count from 1.*--copy/);
+    expect(await sheet.correct()).to.match(/Replaced.*Count from 1/);
   });
 });

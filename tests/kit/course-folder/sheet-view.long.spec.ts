@@ -97,7 +97,7 @@ describe('a sheet as a view of entries', () => {
     const sheet = await write();
     page.add('s100', onLine(2), 'Why?');
     for (const own of [['Tidy.'], ['Very tidy.'], []]) {
-      await sheet.set('s100', {comment: own.join()}).give();
+      await sheet.set('s100', {comment: own.join()}).correct();
       expect(comments()).to.deep.equal(['log.ts:2 Why?', ...own]);
     }
     expect(disputed()).to.deep.equal([]);
@@ -111,7 +111,7 @@ describe('a sheet as a view of entries', () => {
     await sheet.set('s100', {comment: 'Two.\n\nOne.\nOne.\nThree.'}).give();
     expect(comments()).to.deep.equal(['First.', 'Three.']);
     expect(disputed()).to.deep.equal([]);
-    await sheet.set('s100', {comment: 'Uno.\nTwo.\n\nOne.\nThree.'}).give();
+    await sheet.set('s100', {comment: 'Uno.\nTwo.\n\nOne.\nThree.'}).correct();
     expect(disputed()).to.deep.equal(['comment']);
   });
 
@@ -128,7 +128,8 @@ describe('a sheet as a view of entries', () => {
   describe('among several comments', () => {
     const [NAMES, TESTS, LINES] = ['Good names.', 'No tests.', 'Long lines.'];
     let sheet: TrialSheet;
-    const type = (...texts: string[]) => sheet.set('s100', {comment: texts.join('\n\n')}).give();
+    const type = (...texts: string[]) =>
+      sheet.set('s100', {comment: texts.join('\n\n')}).correct();
 
     beforeEach(async () => {
       for (const text of [NAMES, TESTS, LINES]) page.add('s100', COMMENT, text);
@@ -269,7 +270,7 @@ describe('a sheet as a view of entries', () => {
       markInOldKit({adjustment: '', comment: 'Neat.'}, {location, sheet: id});
       expect(await sheet.set('s100', {adjustment: '0', comment: 'Neat.'}).give())
         .to.include(NOTHING);
-      await sheet.set('s100', {adjustment: '1', comment: 'Clear.'}).give();
+      await sheet.set('s100', {adjustment: '1', comment: 'Clear.'}).correct();
       expect(comments()).to.deep.equal(['Clear.']);
       expect(disputed()).to.deep.equal([]);
     });

@@ -92,6 +92,11 @@ export class TrialSheet {
     return printedBy(() => markFromSheet(this.trial.open(), this.file));
   }
 
+  /** Saves the sheet, and gives it back with --correction. */
+  correct(): Promise<string> {
+    return this.save().giveAs({correction: true});
+  }
+
   /** Gives back the file as it was last saved, with an option. */
   giveAs(reading: SheetReading): Promise<string> {
     return printedBy(() => markFromSheet(this.trial.open(), this.file, reading));
