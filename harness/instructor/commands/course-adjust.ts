@@ -3,6 +3,7 @@
  *
  * Read next: points/entries.ts and points/personal-acts.ts, which say what they do to a grade.
  */
+import path from 'node:path';
 import {leave} from '../../cli/leave';
 import {readStudentTable, studentsInTable} from '../course-folder/class-list';
 import type {ListedLine} from '../course-folder/class-list';
@@ -19,8 +20,10 @@ import {pointsByStudent} from '../points/point-changes';
 import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {makeAdjustAct} from '../marking/adjust-entries';
 import type {AdjustLine} from '../marking/adjust-entries';
+import {skipRepeatedLines} from '../marking/repeated-lines';
 import {TITLES} from '../marking/sheet-cells';
 import {UnknownLab} from '../../scenario/labs';
+import {roundPoints} from '../../scenario/points';
 import {WrongUse} from '../../system/wrong-use';
 import {readMoments} from '../inputs/lists/moments';
 import {isRoundedId} from '../inputs/lists/saved-ids';
@@ -38,7 +41,7 @@ import {describeUnrecorded} from './unrecorded-text';
 import {findTimeItems, notesOnExcess} from './course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from './grade-options';
-import {recordOnce} from './unfinished-acts';
+import {findUnfinished, recordOnce} from './unfinished-acts';
 
 export interface AdjustRequest {
   /** A student, a team, or a CSV file with a line for each. */
@@ -52,7 +55,9 @@ export interface AdjustRequest {
 type Target = {readonly lab: number; readonly pointsMax: number} |
   {readonly column: string; readonly pointsMax: number};
 
-const POINTS = /^([+-]?)(\d{1,6}(?:[.,]\d{1,2})?)$/;
+const POINTS = /^([+-]?)(\d{1,6}(?:[.,]\d*)?|[.,]\d+)$/;
+/** Depending on the language, 1,200 is a little more than one, or more than a thousand. */
+const GROUPED_DIGITS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 const DAYS_MAX = 1000;
 
 export async function courseAdjustCommand(
@@ -72,16 +77,26 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
   const list = /\.csv$/i.test(request.student) ? readList(request, people, target) : undefined;
   const lines = list?.lines ?? findAllInClass(people, request.student, labOf(target))
     .map(student => ({...student, points: pointsFrom(request, target)}));
-  const {act, warnings} = makeAdjustAct(lines, before, reportedCourse(course).readFiles);
-  const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
-  recordOnce(change.journal.file, {
+  const {fresh, notes} = skipRepeatedLines(lines, before);
+  const asked = {
     request: lines.map(({label, points}) => [label, points]),
     addsUp: lines.some(({points}) => points.replaces !== true),
+  };
+  const listNotes = [...list?.notes ?? [], ...notes];
+  if (fresh.length === 0 && findUnfinished(change.journal.file, asked) === undefined) {
+    for (const note of listNotes) change.say(note);
+    change.finish(change.record(), `Nothing is new in ${path.basename(request.student)}.`);
+    return;
+  }
+  const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
+  recordOnce(change.journal.file, {
+    ...asked, skipsRepeats: list !== undefined,
     record(id) {
+      const {act, warnings} = makeAdjustAct(fresh, before, reportedCourse(course).readFiles);
       change.record({...act, id});
-      for (const warning of [...list?.notes ?? [], ...warnings]) change.say(warning);
+      for (const warning of [...listNotes, ...warnings]) change.say(warning);
     },
-    finish: () => reportAdjustment(change, act, lines, cell),
+    finish: act => reportAdjustment(change, act, lines, cell),
   });
 }
 
@@ -124,13 +139,17 @@ function pointsFrom(
   {points: text = '', reason: given = ''}: Pick<AdjustRequest, 'points' | 'reason'>, target: Target,
 ): AdjustLine['points'] {
   const {pointsMax, ...part} = target;
-  const [, sign, digits] = POINTS.exec(text.trim().replace('−', '-')) ?? [];
+  const [, sign, digits] = POINTS.exec(text.trim().replace(/^[−–]/, '-')) ?? [];
   const isZero = digits !== undefined && !/[1-9]/.test(digits);
   if (digits === undefined || sign === '' && 'lab' in target && !isZero) {
     throw new WrongUse(`the points must be written as ${
       'lab' in target ? '+2 or -0.5' : '8, +2 or -0.5'}, not "${text}"`);
   }
-  const points = Number(`${sign}${digits.replace(',', '.')}`);
+  const points = roundPoints(Number(`${sign}${digits.replace(',', '.')}`));
+  const whole = Number(digits.replace(/[.,]/, ''));
+  if (GROUPED_DIGITS.test(digits) && whole <= pointsMax) {
+    throw new WrongUse(`"${text}" may mean ${sign}${whole} or ${points}. Write one of these`);
+  }
   if (Math.abs(points) > pointsMax) {
     throw new WrongUse(`${text} is more than the ${pointsMax} points that it is worth`);
   }
@@ -151,6 +170,11 @@ function readList(
     throw new WrongUse(`${file} is a marking sheet: give it back with course mark`);
   }
   const points = table.columnOf('points');
+  if (points < 0) {
+    throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+  }
+  refuseSplitNumbers(table, points, file);
+  table.refuseLongRows(file);
   const reason = table.columnOf(table.columnOf('reason') >= 0 ? 'reason' : 'comment');
   const submissions = table.columnOf(...ROSTER_TITLES.file);
   const finder = new StudentFinder(people);
@@ -159,9 +183,8 @@ function readList(
     if (text === '') return [];
     const {line} = table.rows[row]!;
     // Spreadsheets drop a plus sign.
-    const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
+    const signed = 'lab' in target && /^[\d.,]/.test(text) ? `+${text}` : text;
     try {
-      refuseSplitNumber(table, row, points);
       const cells = cellsOfLine(listed, table.idCell(row, submissions));
       return refuseRemoved(people, finder.find(cells, labOf(target))).map(student => ({
         isFromList: true, ...student,
@@ -173,9 +196,6 @@ function readList(
   });
   const twice = lines.find(({person}, n) => lines.findIndex(one => one.person === person) < n);
   if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
-  if (points < 0) {
-    throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
-  }
   const addsUp = lines.some(line => line.points.replaces !== true && line.points.points !== 0);
   const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target, addsUp});
   const notes = unrecorded === undefined ? [] : [`${file}: ${unrecorded}`];
@@ -184,12 +204,14 @@ function readList(
 }
 
 /** Without quotes, a decimal comma makes two cells of 7,5. @throws WrongUse */
-function refuseSplitNumber(table: Table, row: number, column: number): void {
-  const joined = findSplitNumber(table, row, column);
-  if (joined === undefined) return;
-  throw new WrongUse(`${joined} may be one number or two cells. If you mean ` +
-    `${joined.replace(',', '.')} points, write them with a dot. Otherwise write ` +
-    `${table.cell(row, column)}.0, or separate the columns with semicolons`);
+function refuseSplitNumbers(table: Table, column: number, file: string): void {
+  for (const [row, {line}] of table.rows.entries()) {
+    const joined = findSplitNumber(table, row, column);
+    if (joined === undefined) continue;
+    throw new WrongUse(`${file}:${line}: ${joined} may be one number or two cells. If you mean ` +
+      `${joined.replace(',', '.')} points, write them with a dot. Otherwise write ` +
+      `${table.cell(row, column)}.0, or separate the columns with semicolons`);
+  }
 }
 
 /** The class may not know a Canvas number or a rounded id, so they never come first. */

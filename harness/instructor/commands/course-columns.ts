@@ -16,6 +16,7 @@ import {worthOf} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {ALL_LABS} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
+import {joinedItem} from '../reports/items/make';
 
 export function canvasGradebook(course: CourseFolder): string | undefined {
   const {folder, settings, studentsFile} = course;
@@ -47,7 +48,7 @@ export function chooseColumns(course: CourseFolder): ReadonlyMap<number | string
   return chosen;
 }
 
-/** These are notes, because canvas.csv is right for the columns that it has. */
+/** Missing columns are notes, because canvas.csv is right for the columns that it has. */
 export function findColumnItems(course: CourseFolder, {grades}: ClassGrades): readonly Item[] {
   const labs = allLabs()
     .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
@@ -76,7 +77,16 @@ export function findColumnItems(course: CourseFolder, {grades}: ClassGrades): re
       '"Its title (901)"}}';
     return noteGap(text, {name: `lab ${lab} in canvas.csv`, labs: [lab]});
   });
-  return [...ofLabs, ...ofOwnColumns];
+  return [...ofLabs, ...ofOwnColumns, ...findShiftedGradebook(course)];
+}
+
+/** The class list has this item already, if it is the gradebook too. */
+function findShiftedGradebook(course: CourseFolder): readonly Item[] {
+  const file = canvasGradebook(course);
+  if (file === undefined || file === course.studentsFile) return [];
+  const fault = readStudentTable(file).describeLongRows(path.relative(course.folder, file));
+  return joinedItem(fault === undefined ? [] : [fault], {kind: 'class-list', labs: ALL_LABS},
+    'Export the gradebook again, and run: course report');
 }
 
 function noteGap(text: string, subject: Subject): Item {

@@ -71,7 +71,7 @@ const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
     refuse(`"${zone}" is not a time zone with an area and a city, such as ${suggestZone(zone)}`),
   platform: word => PLATFORMS.some(one => one === word) ||
     refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
-  students: readStudentsFile,
+  students: file => readStudentsFile(file).table.refuseLongRows(file),
 };
 
 export async function courseNewCommand(folder: string, options: NewCourseOptions): Promise<void> {

@@ -12,7 +12,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
 import {WrongUse} from '../../system/wrong-use';
 import {
-  namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
+  listLongLines, namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
 } from '../inputs/extra-points';
 import {ListMistake} from '../inputs/lists/list-mistake';
 import {withLines} from '../inputs/policy-file';
@@ -77,6 +77,8 @@ function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): rea
       .map(text => ({text, facts: [kind, extras?.conflicts[kind]?.length, lines]})),
     ...about('split', 'a comma may have split a number (write 2.5 or 2.0, because 2,5 is read as ' +
       'two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),
+    ...about('long', 'a cell is beyond the last title (put quotes around a cell with a comma, or ' +
+      'give that column a title)', namesInFile(list, policyFile, listLongLines)),
     ...about('grouped', 'a number such as 1,234 was read as a decimal (write 1234 or 1.2340)',
       namesInFile(list, policyFile, namesWithGroupedDigits)),
   ];

@@ -24,6 +24,8 @@ interface Steps {
   readonly request: unknown;
   /** True if a repetition would count twice even after other acts. */
   readonly addsUp?: boolean;
+  /** True if the command skips what it has recorded, even after it has finished. */
+  readonly skipsRepeats?: boolean;
   /** Records the act under this id. */
   record(id: string): void;
   finish(act: ActLine): void;
@@ -51,9 +53,10 @@ export function recordOnce(journal: string, steps: Steps): void {
       syncFolder(path.dirname(mark));
       steps.record(id);
     } else {
+      const again = steps.skipsRepeats === true ? ''
+        : ' To make the same change a second time, run the command again.';
       print(`A command that did not finish has recorded this as change ${unfinished.number}. ` +
-        'It counts once, and the points already include it. To make the same change a second ' +
-        'time, run the command again.');
+        `It counts once, and the points already include it.${again}`);
     }
     steps.finish(findEntry()!.act);
     removeNow(mark);

@@ -41,7 +41,7 @@ export function describeUnrecorded(table: Table, read: ReadColumns): string | un
   const advice = read.isForLab && skipped.length > 0
     ? ' To show a reason to the student as a comment, give it 0 points.' : '';
   const caution = read.addsUp
-    ? ' Use a new list for that text, because this one would add its points again.' : '';
+    ? ' Use a new list for that text, because another reason here would add the points again.' : '';
   return `this text was not recorded: ${places.join('; ')}.${advice}${caution}`;
 }
 

@@ -74,11 +74,12 @@ export function readStudentsFile(file: string, journalFile?: string): ClassList 
   const {members, staff, exportNotes} =
     applyExportColumns(readLines(table, what), new RecordedClass(journalFile));
   const students = members.flatMap(({student}) => student ?? []);
+  const shifted = describeSplitIds(table, idColumn, what)[0] ?? table.describeLongRows(what);
   return {
     members, staff, exportNotes,
     notes: [
       ...table.notes, ...notesOnUnknownIds(table, what), ...notesOnSharedAddresses(students),
-      ...describeSplitIds(table, idColumn, what).slice(0, 1),
+      ...shifted === undefined ? [] : [shifted],
     ],
     isFromCanvas: isFromCanvas(table), table,
   };

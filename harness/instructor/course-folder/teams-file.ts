@@ -97,11 +97,9 @@ export class TeamsFile {
       const place = `${this.shown}:${this.table.rows[own[0]?.row ?? 0]?.line ?? 1}`;
       slips.push({kind, labs, members: own.map(({member}) => member), place, fault});
     };
-    // A spreadsheet pads the header with empty titles.
-    const width = this.table.header.findLastIndex(Boolean) + 1;
-    for (const line of lines) {
-      const extraCells = this.table.rows[line.row]!.cells.slice(width);
-      if (extraCells.some(Boolean)) add('extra cells', [line], 'it has more cells than the header');
+    const longRows = new Set(this.table.findLongRows());
+    for (const line of lines.filter(({row}) => longRows.has(this.table.rows[row]!))) {
+      add('extra cells', [line], 'it has more cells than the header');
     }
     const teams = [...Map.groupBy(lines.filter(({team}) => team), ({team}) => team!)];
     if (!teams.some(([, own]) => hasPartners(own))) {

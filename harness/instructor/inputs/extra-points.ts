@@ -19,8 +19,8 @@ const RIGHT = ['right', 'correct', 'right answers', 'correct answers', 'richtig'
 const QUESTIONS = ['questions', 'Fragen'];
 /** The surest first. */
 const WHO: readonly RosterColumn[] = ['file', 'email', 'id', 'name'];
-/** Whole, or with a part of a point that a person has given: '2.5', '2,5'. */
-const COUNT = /^\d{1,4}(?:[.,]\d{1,4})?$/;
+/** Whole, or with a part of a point that a person has given: '2.5', '2,5', '.5'. */
+const COUNT = /^(?:\d{1,4}(?:[.,]\d*)?|[.,]\d+)$/;
 const GROUPED_DIGITS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 
 interface Columns {
@@ -80,6 +80,14 @@ export function namesWithoutPoints(file: string): readonly string[] {
 export function namesWithSplitNumbers(file: string): readonly string[] {
   const {table, columns} = readExtraTable(file);
   return findSplitRows(table, columns).flatMap(row => namesIn(row, columns)[0] ?? []);
+}
+
+/** Finds the other lines with a cell beyond the titles, such as 'Lovelace, Ada,7,8'. */
+export function listLongLines(file: string): readonly string[] {
+  const {table, columns} = readExtraTable(file);
+  const split = findSplitRows(table, columns);
+  return table.findLongRows().filter(row => !split.includes(row))
+    .map(row => `${namesIn(row, columns)[0] ?? 'nobody'} (line ${row.line})`);
 }
 
 export function findSplitRows(table: Table, columns: Columns): readonly Row[] {

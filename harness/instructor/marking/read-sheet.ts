@@ -69,6 +69,7 @@ export function readSheet(file: string, grades: ClassGrades): GivenSheet {
       'sheet. Undo the deletion, or copy your cells into a new one (course sheet --out). For a ' +
       'plain list of points, use course adjust');
   }
+  table.refuseLongRows(file);
   return {...new SheetReader(file, table, grades).read(), isUnicode: isUnicode(bytes)};
 }
 

@@ -108,12 +108,12 @@ describe('a comment', () => {
 
     it('gets a warning and no place if the spelling is unclear', async () => {
       for (const unclear of ['log.ts 2', 'Line 2', 'log:2']) {
-        expect(await sheet.set('s100', {comment: `${unclear} Why?`}).give())
+        expect(await sheet.set('s100', {comment: `${unclear} Why?`}).correct())
           .to.include(`if "${unclear}" names a line of code`);
         expect(placesOf('s100')).to.deep.equal([undefined]);
       }
       const comment = 'Call log.slice(2), with state.term: 3 and Node.js 22.';
-      expect(await sheet.set('s100', {comment}).give()).not.to.include('not at that line');
+      expect(await sheet.set('s100', {comment}).correct()).not.to.include('not at that line');
     });
 
     it('keeps the anchors that were stored when only one spelling counted', async () => {
@@ -249,12 +249,13 @@ describe('a comment', () => {
       expect(summaryOf(grade, {showsTotal: true})).to.include('\n\n    Otherwise fine.');
     });
 
-    it('warns of the lines that it has already had', async () => {
+    it('skips a list\'s repeated line, and warns of a typed one', async () => {
       const list = 'id,points,reason\ns100,-2,long functions\n';
       expect(await adjust(trial.write('style.csv', list))).not.to.include('already');
       expect(await adjust(trial.write('style.csv', `${list}s101,-2,long functions\n`)))
-        .to.match(/already had the same adjustment.*: Ada Lovelace \(s100\) -2\.$/m);
-      expect(await adjust('ben', '-2', 'long functions')).to.include('already');
+        .to.match(/^Skipped.*: Ada Lovelace \(s100\) -2\. .* another reason\.$/m);
+      expect(gradeOfStudent(trial, 's100').adjustments).to.have.length(1);
+      expect(await adjust('ben', '-2', 'long functions')).to.include('counts again');
       expect(await adjust('ben', '-2', 'another reason')).not.to.include('already');
     });
   });

@@ -10,6 +10,8 @@
 import {parse} from 'csv-parse/sync';
 import {isUtf8} from 'node:buffer';
 import type {SavedText} from '../../../system/saved-text';
+import {counted} from '../../../world/text-layout';
+import {oneLine} from '../../model/plain-text';
 import {ListMistake} from './list-mistake';
 import {encodeListText, readListText} from './list-text';
 import {isRoundedId, plainId, roundedIdMessage} from './saved-ids';
@@ -55,6 +57,7 @@ const HEADER_WITHIN = 40;
 const LINES_MAX = 500_000;
 const CELLS_MAX = 5_000_000;
 const GUESSES_TOLD = 3;
+const CELL_TOLD_MAX = 40;
 const BEYOND_ASCII = /[^\x00-\x7f]/;
 /** Another code page gives signs within words, or accents only. */
 const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
@@ -122,6 +125,34 @@ export class Table {
       if (rounded === undefined) continue;
       throw new ListMistake(`${what}:${line}: ${roundedIdMessage(rounded)}`);
     }
+  }
+
+  /** Lists the rows with a filled cell beyond the titles. A stray comma may have shifted them. */
+  findLongRows(): readonly Row[] {
+    let titles = this.header;
+    return this.rows.filter(({cells}) => {
+      // The second of two joined lists may have more columns.
+      if (cells[0] && titleKey(cells[0]) === this.headerKeys[0]) titles = cells;
+      // A spreadsheet pads the titles with empty cells.
+      return cells.findLastIndex(Boolean) > titles.findLastIndex(Boolean);
+    });
+  }
+
+  /** Names the first long row, and counts the others. Returns undefined if there is none. */
+  describeLongRows(what: string): string | undefined {
+    const [first, ...others] = this.findLongRows();
+    if (first === undefined) return undefined;
+    const cell = oneLine(first.cells.findLast(Boolean)!, CELL_TOLD_MAX);
+    const more = others.length === 0 ? '' : ` (and so in ${counted(others.length, 'more line')})`;
+    return `${what}:${first.line}: "${cell}" is beyond the last title${more}. Put quotes around ` +
+      `a cell that contains ${this.delimiter === '\t' ? 'a tab' : `"${this.delimiter}"`}, or ` +
+      'give that column a title';
+  }
+
+  /** Every list that is given to a command needs this check. @throws ListMistake */
+  refuseLongRows(what: string): void {
+    const fault = this.describeLongRows(what);
+    if (fault !== undefined) throw new ListMistake(fault);
   }
 
   set(row: number, column: number, value: string): void {

@@ -21,7 +21,7 @@ import {isUnmatched} from '../senders';
 import {fillColumn} from './canvas-column';
 import {labsOfPart, unlessInCourse} from './file-items';
 import {TEST_STUDENT} from './gradebook-people';
-import {readGradebook} from './gradebook-table';
+import {readGradebook, refuseShiftedRows} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, membersOf, mostOf, tellDoubts, tellExcused, tellKept,
   tellUnmatched, whyUncounted,
@@ -51,9 +51,11 @@ export const canvas: ReportMaker = {
 };
 
 /** To be asked before a class is graded, not after. @throws UnusableFile */
-export function checkCanvas({text, columns}: CanvasGradebook): void {
+export function checkCanvas({text, columns, isForTerm}: CanvasGradebook): void {
   const table = readGradebook(text, FORM);
   studentsIn(table);
+  // A course keeps its gradebook, and has an item for such rows.
+  if (isForTerm !== true) refuseShiftedRows(table, FORM);
   const positions = columns.map(column => columnNamed(table, column));
   const twice = columns.find((_, n) => positions.indexOf(positions[n]!) < n);
   if (twice === undefined) return;

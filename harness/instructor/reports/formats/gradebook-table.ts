@@ -16,6 +16,12 @@ export interface GradebookForm {
 }
 
 /** @throws UnusableFile */
+export function refuseShiftedRows(table: Table, {what}: GradebookForm): void {
+  const fault = table.describeLongRows(what);
+  if (fault !== undefined) throw new UnusableFile(fault);
+}
+
+/** @throws UnusableFile */
 export function readGradebook(text: string | Uint8Array, {what, titles}: GradebookForm): Table {
   try {
     const keys = titles.map(titleKey);

@@ -12,7 +12,7 @@ import {ClassRows} from '../anonymous-view';
 import type {Subject} from '../items/item';
 import {isUnmatched} from '../senders';
 import {labsOfPart, unlessInCourse} from './file-items';
-import {readGradebook} from './gradebook-table';
+import {readGradebook, refuseShiftedRows} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, mostOf, tellDoubts, tellExcused, tellKept, tellUnmatched,
   whyUncounted,
@@ -54,6 +54,7 @@ export const moodle: ReportMaker = {
 export function checkMoodle({text}: MoodleWorksheet): void {
   const table = readGradebook(text, WORKSHEET);
   columnsOf(table);
+  refuseShiftedRows(table, WORKSHEET);
 }
 
 function filledIn(
