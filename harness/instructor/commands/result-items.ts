@@ -22,6 +22,7 @@ import {findOutranked, findTimeItems} from './course-notes';
 import {findDownloadItems, findTestItems} from './download-findings';
 import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
 import {findExtraItems} from './extra-notes';
+import {findGroupChanges} from './group-changes';
 import {findGuessItems} from './guess-items';
 import {findLowScores} from './low-scores';
 import {findMoodleItems} from './moodle-items';
@@ -48,6 +49,7 @@ export function findResultItems(grades: ClassGrades): readonly Item[] {
     ...findExtraItems(grades),
     ...findGuessItems(grades),
     ...findMoodleItems(grades),
+    ...findGroupChanges(grades),
     ...asRepeated(findDownloadGaps(grades)),
   ];
 }

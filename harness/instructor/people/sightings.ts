@@ -5,7 +5,7 @@
  * the same labs, and only if it is a correction or is about the same bytes. A hand-in without any
  * claim belongs to whom staff have confirmed, or else is looked up in the class list. Failing that,
  * its name means what it meant in another lab, and the run says so. In a course that never holds
- * for a group.
+ * for a group. A group's submission in a connected Moodle follows fetched-owners.ts instead.
  * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
  */
 import {definedFields} from '../../host/json';
@@ -17,6 +17,7 @@ import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
 } from './class-lookup';
 import {areOtherNumbers, ConfirmedOwners} from './confirmed-owners';
+import {FetchedOwners} from './fetched-owners';
 import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {
@@ -106,6 +107,7 @@ export class Sightings {
   /** In the order of time. */
   readonly parts: readonly OwnedPart[];
   readonly ids: IdHistory;
+  readonly fetched: FetchedOwners;
   private readonly submissionKeys: ReadonlySet<string>;
   /** Each has a lab and a name without its ending: '3 s17'. */
   private readonly stemKeys: ReadonlySet<string>;
@@ -143,6 +145,7 @@ export class Sightings {
     ].filter(({submission, students}) => submission !== '' && students.length > 0)
       .sort(compareClaims);
     this.claimsByName = Map.groupBy(claims, ({submission}) => submission);
+    this.fetched = new FetchedOwners({acts, all}, this.claimsByName);
     this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
     this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
@@ -172,7 +175,8 @@ export class Sightings {
 
   private partsOf(handIn: HandIn): readonly OwnedPart[] {
     const mention = handInMention(handIn);
-    const owners = handIn.assignment.map(lab => ({lab, ...this.ownersOf(mention, lab)}));
+    const owners = handIn.assignment
+      .map(lab => ({lab, ...this.fetched.ownersOf(handIn, lab) ?? this.ownersOf(mention, lab)}));
     const byStudents = new Map(owners.map(one => [JSON.stringify(one.students), one]));
     if (byStudents.size < 2) {
       const only = owners[0] ?? this.ownersOf(mention, undefined);

@@ -166,13 +166,14 @@ export const PEOPLE_KINDS = {
     headline: 'the work may count for the wrong team',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The download and your file of teams disagree about who worked together, or a ' +
-      'download names only a part of a team. A student may then have another team\'s points, or ' +
-      'lack those of her own.',
+    explanation: 'The download and your file of teams disagree about who worked together, a ' +
+      'download names only a part of a team, or a group in Moodle has changed since it handed ' +
+      'in. A student may then have another team\'s points, or lack those of her own.',
     choices: [
       'If your file of teams is wrong, correct it, and run: course report --anyway',
       'If the download is wrong, write a roster.csv with the columns file and id, and a line for ' +
         'each member. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
+      'After a fetch from Moodle, leave out DOWNLOAD.',
     ],
     confirmIf: 'the right students have the points',
     example: 'pairs.csv has Ada with Ben, but her upload is called "s100+s104". Eve (s104) gets ' +
