@@ -20,19 +20,41 @@ type Ask = (question: string, options?: {readonly isSecret: boolean}) => Promise
 
 export async function courseTokenCommand(options: CourseOption): Promise<void> {
   const address = readCourseAddress(openCourse(options).settings.moodle?.course);
-  progress.hide();
-  const tell = (line: string): unknown => process.stderr.write(`${line}\n`);
-  tell('With single sign-on, open this page, and copy the address of the link that opens the app:');
-  tell(findLinkPage(address));
+  explainLink(address);
   const token = await withQuestions(ask => askForToken(address, ask));
   tell('Set MOODLE_TOKEN to this token. It has all your rights in Moodle, so keep it secret.');
   print(token);
   await leave(0);
 }
 
+/** Returns an empty token if the first answer is empty. @throws WrongUse */
+export function offerLogin(address: CourseAddress): Promise<string> {
+  explainLink(address);
+  return withQuestions(async ask => {
+    const question = `Your username at ${address.root}, or that link (Enter: no login): `;
+    const word = (await ask(question)).trim();
+    return word === '' ? '' : logIn(word, address, ask);
+  });
+}
+
+function explainLink(address: CourseAddress): void {
+  progress.hide();
+  tell('With single sign-on, open this page, and copy the address of the link that opens the app:');
+  tell(findLinkPage(address));
+}
+
+function tell(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
 /** @throws WrongUse */
 export async function askForToken(address: CourseAddress, ask: Ask): Promise<string> {
   const word = (await ask(`Your username at ${address.root}, or that link: `)).trim();
+  return logIn(word, address, ask);
+}
+
+/** @param word is a username, or the app's link. */
+async function logIn(word: string, address: CourseAddress, ask: Ask): Promise<string> {
   if (isLink(word)) return readAppLink(word, address);
   const password = word === '' ? '' : await ask('Password: ', {isSecret: true});
   if (password === '') throw new WrongUse('a login needs a username and a password');

@@ -21,14 +21,22 @@ export interface Assignment extends AssignmentAnswer {
   readonly shown: string;
 }
 
+/** No title in Moodle suggests the lab, so its assignment may not exist yet. */
+export class NoAssignment extends WrongUse {}
+
+/** @throws WrongUse */
+export async function listAssignments(site: Site): Promise<readonly Assignment[]> {
+  const {courses} = await site.call('mod_assign_get_assignments',
+    {'courseids[0]': site.course.courseId, includenotenrolledcourses: 1});
+  return courses.flatMap(({assignments}) => assignments)
+    .map(answer => ({...answer, site, shown: `"${oneLine(answer.name)}"`}));
+}
+
 /** Several labs must share one assignment. @throws WrongUse */
 export async function findAssignment(
   site: Site, course: CourseFolder, labs: readonly Lab[],
 ): Promise<Assignment> {
-  const {courses} = await site.call('mod_assign_get_assignments',
-    {'courseids[0]': site.course.courseId, includenotenrolledcourses: 1});
-  const all = courses.flatMap(({assignments}) => assignments)
-    .map(answer => ({...answer, site, shown: `"${oneLine(answer.name)}"`}));
+  const all = await listAssignments(site);
   const [first, ...others] = labs.map(lab => chooseAssignment(all, course, lab));
   if (others.some(other => other !== first)) {
     throw new WrongUse('these labs have different assignments in Moodle, so name one at a time');
@@ -38,7 +46,10 @@ export async function findAssignment(
   return first!;
 }
 
-function chooseAssignment(all: readonly Assignment[], course: CourseFolder, lab: Lab): Assignment {
+/** @throws WrongUse */
+export function chooseAssignment(
+  all: readonly Assignment[], course: Pick<CourseFolder, 'policy' | 'settings'>, lab: Lab,
+): Assignment {
   const named = course.settings.moodle?.assignments ?? {};
   const word = named[lab.number] ?? named[lab.name];
   const setting =
@@ -55,10 +66,12 @@ function chooseAssignment(all: readonly Assignment[], course: CourseFolder, lab:
     .map(assignment => ({...assignment, pointsPossible: assignment.grade}));
   const {chosen, candidates} = chooseByTitle(free, {...lab, points: worthOf(course.policy, lab)});
   if (chosen !== undefined) return all.find(({id}) => id === chosen.id)!;
-  throw new WrongUse(candidates.length === 0
-    ? `no assignment in Moodle is called "Lab ${lab.number}" (it has ${listAll()}): set ${setting}`
-    : `lab ${lab.number} may be ${candidates.map(({shown}) => shown).join(' or ')} in Moodle: ` +
-      `set ${setting}`);
+  if (candidates.length === 0) {
+    throw new NoAssignment(`no assignment in Moodle is called "Lab ${lab.number}" (it has ` +
+      `${listAll()}): set ${setting}`);
+  }
+  const titles = candidates.map(({shown}) => shown).join(' or ');
+  throw new WrongUse(`lab ${lab.number} may be ${titles} in Moodle: set ${setting}`);
 }
 
 function isCalled({name, cmid}: Assignment, word: string): boolean {
