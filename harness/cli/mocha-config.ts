@@ -11,11 +11,12 @@ import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
 import {isLabExample, listLabExamples} from '../runner/lab-examples';
 import {hideSlowNotices, protectLastRun} from '../runner/mocha-run';
-import {NOT_TEST_FOLDERS} from '../runner/spec-choice';
+import {NOT_TEST_FOLDERS, specsBelow} from '../runner/spec-choice';
 import {copySettings} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs, folderOf, usualLabs, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
+import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
 import {findSubject} from '../scenario/subject';
 import {listFilesDeep} from '../system/folder-entries';
 import {isFolder} from '../system/held-files.js';
@@ -38,6 +39,7 @@ interface FixedSettings {
 interface ParsedOptions extends Readonly<Record<string, unknown>> {
   readonly _: readonly string[];
   readonly file?: readonly string[];
+  readonly require?: readonly string[];
 }
 
 /** Adds to the fixed settings. Wrong use ends the process, with one line and exit code 2. */
@@ -64,6 +66,8 @@ function settingsFor(parsed: ParsedOptions): object {
   const flags = readMochaFlags(parsed);
   const named = [...parsed._, ...parsed.file ?? []];
   const {folder} = findSubject(flags.subject);
+  const sources = [...named.length === 0 ? [folder] : named, ...parsed.require ?? []];
+  refuseStoredHandIns(sources.flatMap(listReachedPlaces));
   seedsAsked(flags.seed, flags.seeds);
   const [flag] = Object.keys(flags);
   if (flag !== undefined && named.length > 0 && named.every(isKitTest)) {
@@ -85,6 +89,14 @@ function settingsFor(parsed: ParsedOptions): object {
     // With --parallel, each run has new processes.
     ...isWatching && !isParallel && {file: [relativeToHere('harness/cli/mocha-rerun.ts')]},
   };
+}
+
+/** Lists the whole paths that a file, a folder or a pattern on the command line leads to. */
+function listReachedPlaces(named: string): readonly string[] {
+  // Mocha also takes a file's name without its ending.
+  const matches = fs.existsSync(named) ? [named] : fs.globSync([named, `${named}.*`]);
+  return matches.map(match => path.resolve(match))
+    .flatMap(place => [place, ...isExistingFolder(place) ? specsBelow(place) : []]);
 }
 
 /** Says which labs it leaves out. */

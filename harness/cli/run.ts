@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
 import {findSubject} from '../scenario/subject';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
@@ -51,6 +52,7 @@ function fileNamed(named: string): string {
   if (!/\.[jt]s$/.test(file)) {
     throw new WrongUse(`run takes a TypeScript file, whose name ends with .ts, not "${named}"`);
   }
+  refuseStoredHandIns([file]);
   refuseHugeFile(named, fs.statSync(file).size);
   return fs.realpathSync(file);
 }

@@ -13,6 +13,7 @@ import path from 'node:path';
 import type {Host} from '../host/box';
 import {languagesOfCourse} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
+import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isFolder} from '../system/held-files.js';
@@ -29,6 +30,9 @@ import {onThisSystem} from './python-command';
 import {isStarterName} from './starter-files';
 
 export {onThisSystem};
+
+/** The colon after a drive letter of Windows is none. */
+const PATH_SEPARATORS = /[\s"'=;]|(?<!\b[a-z]):|:(?![\\/])/i;
 
 /**
  * Returns the subject with the program of the language that the student writes, freshly built.
@@ -49,10 +53,18 @@ export function withOwnProgram(subject: Subject, named?: string): Subject {
 export function withProgram(subject: Subject, named: string): Subject {
   const lab = findProgramLab();
   if (lab === undefined) throw new WrongUse('--program needs lab 12, which is not here');
+  refuseNamedHandIns([named], programFolder(subject, lab));
   const name = nameInLabFolder(named, programFolder(subject, lab));
   const isTypeScript = lab.files.some(({file}) => path.basename(file) === name);
   if (isTypeScript) return {...subject, namedProgram: name};
   return {...subject, namedProgram: named, program: findNamedProgram(subject, lab, named)};
+}
+
+/** A path may be a part of a word, as in a class path, `--file=…` or the text for `sh -c`. */
+function refuseNamedHandIns(words: readonly string[], labFolder: string): void {
+  const names = words.flatMap(word => [word, ...word.split(PATH_SEPARATORS)]).filter(Boolean);
+  const folders = [labFolder, typedFolder()];
+  refuseStoredHandIns(folders.flatMap(folder => names.map(name => path.resolve(folder, name))));
 }
 
 function findNamedProgram(subject: Subject, lab: Lab, named: string): ServerProgram {
@@ -105,6 +117,7 @@ function typedFolder(): string {
 function programOfCommand(subject: Subject, lab: Lab, command: string): ServerProgram {
   const words = onThisSystem(splitCommand(command, '--program'));
   const labFolder = programFolder(subject, lab);
+  refuseNamedHandIns(words, labFolder);
   const typedIn = typedFolder();
   const hasNamedFile = (folder: string): boolean => words.some(word =>
     !path.isAbsolute(word) && word !== '.' && fs.existsSync(path.join(folder, word)));

@@ -13,6 +13,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {allLabs, isLabName, specFilesOf, unknownLab, warmUp} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {nearestName} from '../scenario/nearest-name';
+import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
 import {computedOnce} from '../system/computed-once';
 import {isFolder} from '../system/held-files.js';
 import {isTestSource} from '../system/source-names';
@@ -52,6 +53,7 @@ export function findNamedSpecs(
   ]);
   const kit = [...files].filter(file => liesIn(toKitPath(file), 'tests/kit'));
   const labs = [...files].filter(file => !kit.includes(file));
+  refuseStoredHandIns(labs);
   const named = labsOf(labs);
   if (named.length === 0) refuseOptions(FOR_SCENARIOS, options);
   if (labs.length === 0) refuseOptions(FOR_SOLUTIONS, options);
