@@ -6,13 +6,13 @@
 import type {Command} from 'commander';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from '../cli/command-words';
 import {existsInKit} from '../parts/kit-files';
+import {isSelfStudy} from '../scenario/course';
 import {MODEL_RULES} from './play/model/rules';
 
 export function addTutorCommands(program: Command): void {
   addPlay(program);
   addQuiz(program);
-  // The kit builds the hunted servers from the reference. A copy has them packed, or has no hunts.
-  if (HAS_REFERENCE || existsInKit('harness/tutor/hunt/packed')) addHunt(program);
+  addHunt(program);
 }
 
 function addPlay(program: Command): void {
@@ -50,7 +50,10 @@ function addQuiz(program: Command): void {
 }
 
 function addHunt(program: Command): void {
-  program.command('hunt')
+  // The kit builds the hunted servers from the reference. A copy has them packed, or has no hunts.
+  const hasHunts = HAS_REFERENCE || existsInKit('harness/tutor/hunt/packed');
+  // A learner can add them herself, but a course may never release any.
+  program.command('hunt', {hidden: !hasHunts && !isSelfStudy()})
     .description('find a hidden mistake by making the servers fail')
     .argument('[lab]', 'a number or name, such as 3 or commit')
     .argument('[what...]', 'the number of a mistake (default: the first that you have not ' +

@@ -71,8 +71,9 @@ function addHunts(program: Command): void {
 
 function addLearnCommand(program: Command): void {
   program.command('learn').helpGroup('For students:')
-    .description('make a private copy with all labs and hunts, to learn without a course')
+    .description('make a private copy with all labs, to learn without a course')
     .argument('<folder>', 'a new folder outside the kit, such as ../my-raft')
+    .option('--hunts', 'include the bug hunts, and so compiled solutions of labs 1 and 3 to 5')
     .option('--no-install', 'do not run npm ci in the copy')
     .action(lazily(() => require('./learn') as typeof import('./learn'), 'learnCommand'));
 }

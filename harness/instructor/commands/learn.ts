@@ -1,7 +1,8 @@
 /**
  * `flotilla learn`: a private copy for someone who has no course.
  *
- * Promises: the copy has every lab and the hunts. An existing copy is never changed.
+ * Promises: the copy has every lab. It has the hunts only with --hunts, because they contain
+ * compiled solutions. An existing copy is never changed.
  * Read next: handout.ts, which makes copies for a class and updates them.
  */
 import path from 'node:path';
@@ -20,9 +21,10 @@ import {runNpm} from '../../system/run-command';
 import {writeTestCommand} from '../../system/test-command';
 
 export async function learnCommand(
-  folder: string, options: {readonly install: boolean},
+  folder: string, options: {readonly install: boolean; readonly hunts?: boolean},
 ): Promise<void> {
   const typed = /\s/.test(folder) ? `"${folder}"` : folder;
+  const hasHunts = options.hunts === true;
   const building = beginAt(folder);
   process.once('exit', () => building.clean());
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
@@ -30,12 +32,13 @@ export async function learnCommand(
   }
   if (building.last !== undefined) {
     throw new WrongUse(`"${folder}" is already a copy of the kit. Name a new folder, or update ` +
-      `this one: npx flotilla handout --out ${typed}`);
+      `this one: npx flotilla handout --out ${typed}${hasHunts ? ' --hunts' : ''}`);
   }
-  print('Making a copy with all labs.');
-  print('Its bug hunts contain compiled solutions, so keep it to yourself.');
+  print(hasHunts ? 'Making a copy with all labs, and with the bug hunts\' compiled solutions.'
+    : 'Making a copy with all labs. In it, npx flotilla hunt says how to add the bug hunts.');
   const labs = allLabs().map(({number}) => number).join();
-  const choice = {...choose(labs), withHunts: allLabs(), isSelfStudy: true, beginsOnShortWay: true};
+  const withHunts = hasHunts ? allLabs() : [];
+  const choice = {...choose(labs), withHunts, isSelfStudy: true, beginsOnShortWay: true};
   const release = nextRelease(choice, undefined);
   try {
     proveContents(release.files, {choice, tell: () => undefined});

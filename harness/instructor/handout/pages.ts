@@ -213,11 +213,13 @@ function startSection(section: string, choice: Choice): string {
 function withExamples(text: string, choice: Choice): string {
   const {labs} = choice;
   const shown = labs.at(-1);
-  const section = text.replace(/(npm run coverage -- )\w+/g, `$1${labs[0]?.name ?? ''}`)
+  const withHunt = text.replace(/(flotilla hunt )commit\b/g,
+    `$1${huntedIn(choice).at(-1)?.name ?? ''}`);
+  if (absentLabs(choice).length === 0) return withHunt;
+  const section = withHunt.replace(/(npm run coverage -- )\w+/g, `$1${labs[0]?.name ?? ''}`)
     .replace(/(flotilla explore )\w+/g,
       `$1${(labs.findLast(isSearched) ?? labs.findLast(isPlayed))?.name ?? ''}`)
     .replace(/(flotilla quiz )election\b/g, `$1${labs.findLast(isAsked)?.name ?? ''}`)
-    .replace(/(flotilla hunt )commit\b/g, `$1${huntedIn(choice).at(-1)?.name ?? ''}`)
     .replace(/(flotilla play )election\b/g, `$1${playedIn(labs)?.name ?? ''}`);
   if (shown === undefined || labs.some(({name}) => name === EXAMPLE)) return section;
   const firstPart = shown.parts?.[0];

@@ -13,7 +13,7 @@ import {Hunt, nextToCatch} from './hunt';
 import type {HuntOptions} from './hunt';
 import {HuntServer} from './hunt-server';
 import {taskInTerminal} from './hunt-in-terminal';
-import {inThisCopy} from './hunted';
+import {expectHunts, inThisCopy} from './hunted';
 import type {HuntedLabs} from './hunted';
 import {beginningIn} from './hunted-servers';
 import {endingOf} from '../play/ending';
@@ -42,6 +42,7 @@ export interface HuntCommandOptions {
 export function huntCommand(
   word: string | undefined, more: readonly string[], options: HuntCommandOptions,
 ): Promise<void> {
+  expectHunts();
   return huntAmong(inThisCopy, [...word === undefined ? [] : [word], ...more], options);
 }
 

@@ -9,8 +9,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
+import {isSelfStudy} from '../../scenario/course';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 
 /** Compiled files by their names: 'log.ts'. */
@@ -53,6 +55,18 @@ export function pack(hunted: HuntedLab): string {
 
 export function unpack(text: string): HuntedLab {
   return JSON.parse(Buffer.from(text, 'base64').toString('utf8')) as HuntedLab;
+}
+
+/** @throws WrongUse if this students' copy has no hunts at all. It says how to get them. */
+export function expectHunts(): void {
+  if (fs.existsSync(path.join(root, FOLDER))) return;
+  if (!isSelfStudy()) throw new WrongUse('your course has not released any hunts');
+  // A copy from a website has no repository to update.
+  const advice = fs.existsSync(path.join(root, '.git'))
+    ? 'To add them, commit your work, and run this in the kit that made the copy: ' +
+      `npx flotilla handout --hunts ${shellOption('--out', root)}`
+    : 'To make a copy with them, run this in a clone of the kit: npx flotilla learn FOLDER --hunts';
+  throw new WrongUse(`this copy has no hunts, because they contain compiled solutions. ${advice}`);
 }
 
 /** The mistakes that a students' copy has. @throws WrongUse */

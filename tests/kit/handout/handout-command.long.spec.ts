@@ -145,8 +145,7 @@ describe('npm run handout', () => {
     expect(fs.readdirSync(at('my raft', 'labs')))
       .to.have.members([...fs.readdirSync(path.join(root, 'labs')), 'tsconfig.json']);
     expect(fs.readdirSync(at('my raft'))).to.not.include('reference');
-    expect(fs.readFileSync(at('my raft', 'HANDOUT.md'), 'utf8')).to.include('flotilla hunt');
-    expect(out).to.include('hunts contain compiled solutions').and.include('on the short way');
+    expect(out).to.include('on the short way');
     expect(fs.readFileSync(at('my raft', 'package.json'), 'utf8')).to.include('"way": "short"');
     expect(fs.readFileSync(at('my raft', 'README.md'), 'utf8')).to.not.match(/course|upload/);
     const again = flotilla(['learn', at('my raft')]);

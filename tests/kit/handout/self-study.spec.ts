@@ -24,6 +24,12 @@ describe('a copy for self-study', () => {
     expect(studentReadme(alone)).to.match(/raft\.pdf[^]*Lab 7[^]*Lab 0.*, optional/);
   });
 
+  it('loses only the handout\'s section on hunts if it has none', () => {
+    const section = /^## Can you make it fail\?[^]*?(?=^## )/m;
+    expect(handoutPage({...alone, withHunts: []}))
+      .to.equal(handoutPage(alone).replace(section, ''));
+  });
+
   it('takes nothing from the pages of a course', () => {
     expect(studentReadme(inCourse)).to.include('hand-in').and.include('git pull');
     expect(handoutPage(inCourse)).to.include('## How you are graded').and.not.include('<!--');
