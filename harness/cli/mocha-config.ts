@@ -93,10 +93,22 @@ function settingsFor(parsed: ParsedOptions): object {
 
 /** Lists the whole paths that a file, a folder or a pattern on the command line leads to. */
 function listReachedPlaces(named: string): readonly string[] {
-  // Mocha also takes a file's name without its ending.
-  const matches = fs.existsSync(named) ? [named] : fs.globSync([named, `${named}.*`]);
+  const matches = fs.existsSync(named) ? [named] : expandPattern(named);
   return matches.map(match => path.resolve(match))
     .flatMap(place => [place, ...isExistingFolder(place) ? specsBelow(place) : []]);
+}
+
+/** A file's name without its ending is a pattern too. */
+function expandPattern(pattern: string): readonly string[] {
+  const {lookupFiles} = require('mocha/lib/cli/lookup-files.js') as {
+    lookupFiles(pattern: string, endings: readonly string[]): readonly string[];
+  };
+  try {
+    return lookupFiles(pattern, ['spec.ts', 'test.ts', 'ts', 'js']);
+  } catch {
+    // Mocha itself reports a pattern that matches nothing.
+    return [];
+  }
 }
 
 /** Says which labs it leaves out. */

@@ -137,7 +137,7 @@ describe('npm run handout', () => {
   afterEach(() => removeFolder(parent));
 
   it('is also `learn`, which makes a copy with every lab and never changes one', () => {
-    const {code, out, err} = flotilla(['learn', at('my raft'), '--no-install']);
+    const {code, out, err} = flotilla(['learn', at('my raft'), '--no-install', '--hunts']);
 
     expect([code, err]).to.deep.equal([0, '']);
     expect(out)
@@ -145,13 +145,15 @@ describe('npm run handout', () => {
     expect(fs.readdirSync(at('my raft', 'labs')))
       .to.have.members([...fs.readdirSync(path.join(root, 'labs')), 'tsconfig.json']);
     expect(fs.readdirSync(at('my raft'))).to.not.include('reference');
-    expect(out).to.include('on the short way');
+    expect(fs.readFileSync(at('my raft', 'HANDOUT.md'), 'utf8')).to.include('flotilla hunt');
+    expect(fs.readdirSync(at('my raft', 'harness/tutor/hunt/packed'))).to.have.lengthOf(3);
+    expect(out).to.include('compiled solutions').and.include('on the short way');
     expect(fs.readFileSync(at('my raft', 'package.json'), 'utf8')).to.include('"way": "short"');
     expect(fs.readFileSync(at('my raft', 'README.md'), 'utf8')).to.not.match(/course|upload/);
-    const again = flotilla(['learn', at('my raft')]);
+    const again = flotilla(['learn', at('my raft'), '--hunts']);
     expect(again.code).to.equal(2);
     expect(again.err)
-      .to.match(/^flotilla: .* is already a copy of the kit\..* handout --out .*\n$/);
+      .to.match(/^flotilla: .* is already a copy of the kit\..* handout --out .* --hunts\n$/);
     expect(fs.readdirSync(parent)).to.deep.equal(['my raft']);
   });
 

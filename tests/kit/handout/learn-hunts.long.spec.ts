@@ -54,15 +54,8 @@ describe('the hunts of a learner\'s copy', () => {
     expect(flotilla([...advised, '--no-proof'])).to.include({code: 0, err: ''});
 
     expect(hunt(copy)).to.include({status: 0, stderr: ''});
+    expect(listHuntsAfterUpdate(copy)).to.deep.equal([3, 4, 5]);
     expect(fs.readFileSync(work, 'utf8')).to.include('This is mine');
     expect(fs.readFileSync(path.join(copy, 'HANDOUT.md'), 'utf8')).to.include('flotilla hunt');
-  });
-
-  it('come with --hunts, and stay through an update', () => {
-    expect(flotilla(['learn', copy, '--no-install', '--hunts']).code).to.equal(0);
-
-    expect(fs.readdirSync(path.join(copy, PACKED))).to.have.lengthOf(3);
-    expect(listHuntsAfterUpdate(copy)).to.deep.equal([3, 4, 5]);
-    expect(flotilla(['learn', copy, '--hunts']).err).to.match(/ handout --out .* --hunts\n$/);
   });
 });
