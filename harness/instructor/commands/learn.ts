@@ -15,6 +15,7 @@ import {beginAt, writeCopy} from '../handout/write-copy';
 import {wayCommand} from '../../progress/way-lines';
 import {SHORT_WAY} from '../../progress/ways';
 import {allLabs} from '../../scenario/labs';
+import {STOP_SIGNALS} from '../../system/exit-on-signals.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
 import {runNpm} from '../../system/run-command';
@@ -27,7 +28,7 @@ export async function learnCommand(
   const hasHunts = options.hunts === true;
   const building = beginAt(folder);
   process.once('exit', () => building.clean());
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+  for (const signal of STOP_SIGNALS) {
     process.once(signal, () => void leave(EXIT.interrupted));
   }
   if (building.last !== undefined) {
