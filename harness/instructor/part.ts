@@ -66,6 +66,7 @@ export const part: Part = {
     'harness/instructor/grader/timed.ts': 'It times the grading of a submission.',
     'harness/instructor/grader/worker-pool.ts': 'It limits the time of workers.',
     'harness/instructor/marking/browser': 'The page asks now and then whether the command runs.',
+    'harness/instructor/moodle/connection.ts': 'It waits while Moodle is busy.',
     'harness/instructor/reports/running-page.ts': 'It shows how long a run has taken.',
     'harness/instructor/grader/sandbox/process-shortage.ts': 'It watches running processes.',
     'harness/instructor/grader/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',

@@ -35,6 +35,7 @@ import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
+import {findOthersMarks} from './others-marks';
 import {findRulesItems} from './rules-items';
 import {adviseInCourse, saysUpload} from './upload-advice';
 import {findDirectUpload, findUploadFiles} from './upload-files';
@@ -66,6 +67,7 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
     findItems: (grades, writing) => [
       ...courseItems(course, grades), ...findColumnItems(course, grades),
       ...findGradebookItems(course, grades, writing), ...findMarkingItems(grades),
+      ...findOthersMarks(grades),
     ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };

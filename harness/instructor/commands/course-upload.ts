@@ -21,7 +21,7 @@ import {describeParticipant} from '../moodle/participants';
 import {listSettingsToChange} from '../moodle/settings';
 import {connect} from '../moodle/site';
 import {hasOtherPoints, LabUpload} from '../moodle/upload';
-import type {Comparison, Row} from '../moodle/upload';
+import type {Comparison, Outcome, Row} from '../moodle/upload';
 import type {ClassGrades} from '../points/class-grades';
 import {findOwnPart} from '../reports/assignment-part';
 import {assignmentPage} from '../reports/html/html-report';
@@ -35,6 +35,7 @@ import {retryWhileInUse} from '../reports/reports-lock';
 import {refuseUngraded, reportCourse} from './course-report';
 import {findAllItems, reportedCourse} from './course-reports';
 import {labsAsked} from './grade-options';
+import {writeTakeOver} from './others-marks';
 import {isConfirmed} from './run-checks';
 
 interface UploadOptions extends CourseOption {
@@ -67,7 +68,7 @@ export async function uploadCourse(course: CourseFolder, request: UploadRequest)
   if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
   let comparison = await upload.compare();
   const due = comparison.rows.filter(isDue);
-  print(`Lab ${lab} goes to ${title} in Moodle.`, ...describeComparison(comparison));
+  print(`Lab ${lab} goes to ${title} in Moodle.`, ...describeComparison(comparison, lab));
   if (dryRun) {
     print(`${countChanges(due)}. This was a dry run${doubts.length > 0 ? `. ${withheld}` : ''}.`);
     return 0;
@@ -87,9 +88,7 @@ export async function uploadCourse(course: CourseFolder, request: UploadRequest)
   if (course.isOutdated() || journal.currentGrades().acts.length !== grades.acts.length) {
     throw new WrongUse(`the course ${HAS_CHANGED}`);
   }
-  const lost = await upload.send(comparison.rows,
-    count => progress.show(`Sent ${count} of ${due.length}`));
-  return tellOutcome(comparison, lost, lab);
+  return tellOutcome(comparison, await upload.send(comparison.rows), lab);
 }
 
 /** @throws WrongUse */
@@ -156,14 +155,27 @@ function describeDifference(row: Row): string {
     showPoints(row.wanted.points)} here`;
 }
 
-function describeLeft(row: Row): readonly string[] {
-  const {step} = row;
-  return step.kind === 'left alone' ? [`${describeDifference(row)}, but ${step.reason}`] : [];
+function describeLeft(row: Row, lab: number): readonly string[] {
+  const {step, grade, othersMark: points} = row;
+  if (step.kind !== 'left alone') return [];
+  const command = points === undefined ? undefined : writeTakeOver(grade, {lab, points});
+  return [
+    `${describeDifference(row)}, but ${step.reason}`,
+    ...command === undefined ? [] : [`    To take Moodle's mark over: ${command}`],
+  ];
 }
 
-function describeComparison({rows, unlisted, waiting, departed}: Comparison): readonly string[] {
+function describeLost(row: Row): string {
+  const ofPage = hasOtherPoints(row) ? '' : ', but the page differs';
+  const cause = row.isUnanswered ? '. The save got no answer, so run this command again' : '';
+  return describeDifference(row) + ofPage + cause;
+}
+
+function describeComparison(
+  {rows, unlisted, waiting, departed}: Comparison, lab: number,
+): readonly string[] {
   const left = [
-    ...rows.flatMap(describeLeft),
+    ...rows.flatMap(row => describeLeft(row, lab)),
     ...waiting.map(participant =>
       `  ${nameOf({participant})}: the grade is held back or in doubt, so Moodle keeps its own`),
     ...unlisted.map(grade => `  ${oneLine(studentsOf(grade)[0]?.name ?? grade.submission)}: ` +
@@ -184,7 +196,7 @@ function countChanges(due: readonly Row[]): string {
 }
 
 function tellOutcome(
-  {rows, unlisted, waiting}: Comparison, lost: readonly Row[], lab: number,
+  {rows, unlisted, waiting}: Comparison, {arrived, lost}: Outcome, lab: number,
 ): number {
   const dueCount = rows.filter(isDue).length;
   const left = rows.filter(({step}) => step.kind === 'left alone');
@@ -192,15 +204,20 @@ function tellOutcome(
   const graded = rows.filter(row => row.points !== undefined && !left.includes(row));
   const unreleasedCount = graded.filter(({holding}) => holding.unreleased !== undefined).length;
   const hiddenCount = graded.filter(({holding}) => holding.isHidden).length;
-  if (!lost.every(isDue)) print('Not sent:', ...lost.flatMap(describeLeft));
+  if (!lost.every(isDue)) print('Not sent:', ...lost.flatMap(row => describeLeft(row, lab)));
   if (lost.some(isDue)) print('Sent, but Moodle does not show it:');
-  print(...lost.filter(isDue).map(row =>
-    describeDifference(row) + (hasOtherPoints(row) ? '' : ', but the page differs')));
+  print(...lost.filter(isDue).map(describeLost));
   if (unreleasedCount > 0) {
     print(`Students see ${counted(unreleasedCount, 'grade')} only once you change their marking ` +
       'state to "Released".');
   }
   if (hiddenCount > 0) print(`The gradebook hides ${counted(hiddenCount, 'grade')} from students.`);
+  const recalculatedCount = [...arrived, ...rows.filter(({step}) => step.kind === 'same')]
+    .filter(({holding}) => holding.isRecalculated).length;
+  if (recalculatedCount > 0) {
+    print(`The gradebook shows other points for ${counted(recalculatedCount, 'grade')}: check ` +
+      'the "Offset" and the "Multiplicator" of its grade item.');
+  }
   const sent = dueCount === 0 ? 'Nothing was sent.'
     : `Sent and read back: ${dueCount - lost.length} of ${dueCount}.`;
   const rest = waiting.length === 0 ? '' : `, apart from ${counted(waiting.length, 'open grade')}`;

@@ -26,6 +26,15 @@ export interface SentGrade {
   readonly savedSeconds?: number;
 }
 
+/** A mark that an upload has met in Moodle and left alone, because somebody else had set it. */
+interface FoundMark {
+  readonly lab: number;
+  /** Moodle's id. */
+  readonly user: number;
+  /** It is absent if the mark has gone, or no longer differs from the kit's. */
+  readonly points?: number;
+}
+
 /** All that one write has newly given to a student. */
 export interface GivenEntry {
   /** It has several members only if the kit cannot tell which of them a platform's row is. */
@@ -35,6 +44,7 @@ export interface GivenEntry {
   /** The keys of her row in moodle.csv. */
   readonly imported?: Pick<Student, 'email' | 'id'>;
   readonly sent?: SentGrade;
+  readonly found?: FoundMark;
 }
 
 /** A lab's column of canvas.csv, as it was when the kit said "Upload". */

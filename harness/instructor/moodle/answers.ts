@@ -79,6 +79,7 @@ interface FlagsAnswer {
 
 export interface GradeItemAnswer {
   readonly cmid?: number;
+  /** The gradebook's final grade. The user report omits it and the flags if it hides grades. */
   readonly graderaw?: number | null;
   readonly locked?: boolean | null;
   readonly gradeishidden?: boolean;
@@ -99,6 +100,7 @@ export interface StatusAnswer {
   readonly previousattempts?: readonly {
     readonly attemptnumber: number;
     readonly submission?: SubmissionAnswer;
+    readonly grade?: GradeAnswer;
     readonly feedbackplugins?: readonly PluginAnswer[];
   }[];
 }
@@ -127,6 +129,8 @@ export interface Answers {
       readonly {readonly userid: number; readonly gradeitems: readonly GradeItemAnswer[]}[];
   };
   core_files_get_unused_draft_itemid: {readonly itemid: number};
+  /** The release reads like '5.3.2 (Build: 20261207)'. */
+  core_webservice_get_site_info: {readonly release?: string};
   'login/token.php': {readonly token: string};
   'webservice/upload.php': readonly {readonly itemid: number}[];
 }
@@ -182,8 +186,8 @@ export const SCHEMAS: Readonly<Record<keyof Answers, object>> = {
       {submission: record({attemptnumber: INTEGER})}),
   }, {
     feedback: record({}, {grade: GRADE, plugins: PLUGINS}),
-    previousattempts:
-      list({attemptnumber: INTEGER}, {submission: SUBMISSION, feedbackplugins: PLUGINS}),
+    previousattempts: list({attemptnumber: INTEGER},
+      {submission: SUBMISSION, grade: GRADE, feedbackplugins: PLUGINS}),
   }),
   mod_assign_get_user_flags:
     ofAssignments('userflags', record(integers('userid', 'extensionduedate'))),
@@ -198,6 +202,7 @@ export const SCHEMAS: Readonly<Record<keyof Answers, object>> = {
     }),
   })}),
   core_files_get_unused_draft_itemid: record({itemid: INTEGER}),
+  core_webservice_get_site_info: record({}, {release: TEXT}),
   'login/token.php': record({token: {...TEXT, pattern: '^[A-Za-z0-9]+$'}}),
   'webservice/upload.php': {...list({itemid: INTEGER}), minItems: 1},
 };

@@ -6,7 +6,7 @@
  */
 import type {SentGrade} from '../journal/given';
 import {oneLine} from '../model/plain-text';
-import {PAGE_NAME} from './holdings';
+import {isEqualTo, PAGE_NAME} from './holdings';
 import type {Holding} from './holdings';
 
 /** A grade that was taken back has neither field. */
@@ -25,21 +25,35 @@ export type Step =
   | {readonly kind: 'left alone'; readonly reason: string};
 
 export function planStep(wanted: Wanted, holding: Holding, history: OwnHistory): Step {
-  const {points, frozen, otherFiles, unreleased} = holding;
+  const {points, frozen, lockingState, unreleased} = holding;
   if (frozen !== undefined) return leaveAlone(`the grade is ${frozen} in Moodle's gradebook`);
   if (isHeld(wanted, holding, history)) return {kind: 'same'};
-  const ownPoints = [...history.sent.map(sent => sent.points), ...history.worksheetPoints];
-  const isOwn = points === undefined || [wanted.points, ...ownPoints].some(isEqualTo(points));
-  if (!isOwn && !Number.isNaN(points)) return leaveAlone('somebody else has set this mark');
+  if (findOthersMark(wanted, holding, history) !== undefined) {
+    return leaveAlone('somebody else has set this mark');
+  }
+  if (lockingState !== undefined) {
+    return leaveAlone(`Moodle locks a grade whose marking state is "${lockingState}": set it to ` +
+      '"In review", upload again, and then release it');
+  }
   if (unreleased !== undefined) {
     const isUntouched = [0, history.sent[0]?.savedSeconds].includes(unreleased.savedSeconds);
-    return isOwn && isUntouched ? {kind: 'send'}
+    return !Number.isNaN(points) && isUntouched ? {kind: 'send'}
       : leaveAlone('Moodle hides what staff may have saved there, until you release the grade');
   }
-  if (!isOwn) return leaveAlone('Moodle\'s gradebook does not list this student');
-  const files = [...otherFiles, ...hasOwnPage(wanted, holding, history) ? [] : [PAGE_NAME]];
+  if (Number.isNaN(points)) return leaveAlone('Moodle does not show the assignment\'s own grade');
+  const files = [...holding.otherFiles, ...hasOwnPage(wanted, holding, history) ? [] : [PAGE_NAME]];
   if (files.length === 0) return {kind: 'send'};
   return leaveAlone(`a save would delete somebody else's file: ${oneLine(files.join(', '))}`);
+}
+
+/** Returns the points that somebody else has given her in Moodle, if they differ from the kit's. */
+export function findOthersMark(
+  wanted: Wanted, {points, frozen}: Holding, history: OwnHistory,
+): number | undefined {
+  if (points === undefined || Number.isNaN(points) || frozen === 'locked') return undefined;
+  const earlier = frozen === 'overridden' ? []
+    : [...history.sent.map(sent => sent.points), ...history.worksheetPoints];
+  return [wanted.points, ...earlier].some(isEqualTo(points)) ? undefined : points;
 }
 
 export function leaveAlone(reason: string): Step {
@@ -63,10 +77,4 @@ function hasOwnPage(wanted: Wanted, holding: Holding, history: OwnHistory): bool
   if (page === undefined || isOfEarlierAttempt) return true;
   if (isKitsPage && history.worksheetPoints.length > 0) return true;
   return [wanted, ...history.sent].some(own => own.page === page);
-}
-
-/** Moodle keeps five decimals. */
-export function isEqualTo(points: number | undefined): (other: number | undefined) => boolean {
-  return other => (points === undefined || other === undefined
-    ? points === other : Math.abs(points - other) < 1e-5);
 }

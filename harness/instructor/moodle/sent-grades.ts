@@ -1,5 +1,6 @@
 /**
- * Reads and makes the journal's record of the grades that were sent to one assignment.
+ * Reads and makes the journal's record of one assignment: the grades that were sent, and the marks
+ * that somebody else had set.
  *
  * Promises: every clone that has the journal takes the same marks for the kit's own, whether they
  * went to Moodle directly or in a worksheet.
@@ -16,6 +17,10 @@ import type {OwnHistory} from './plan';
 export interface Recorded extends Omit<SentGrade, 'assignment' | 'user'> {
   readonly participant: Participant;
   readonly grade: Grade;
+}
+
+interface Met extends Pick<Recorded, 'participant' | 'grade'> {
+  readonly othersMark: number | undefined;
 }
 
 export class SentGrades {
@@ -47,13 +52,33 @@ export class SentGrades {
 
   /** @throws CannotWrite, FolderInUse */
   add(records: readonly Recorded[]): void {
-    const {grades, place: {assignment, lab}} = this;
-    const students = records.map(({participant, grade, ...sent}): GivenEntry => ({
-      who: grades.peopleOf(grade).map(person => referToPerson(person, grades.people, lab)),
+    const {assignment} = this.place;
+    this.append(records.map(({participant, grade, ...sent}) => ({
+      who: this.referTo(grade),
       ...sent.points !== undefined && {marks: [markOf(participant.number, sent.points)]},
       sent: {assignment, user: participant.userId, ...sent},
-    }));
-    const lines = makeGivenLines({students}, [...this.lines, ...grades.acts]);
+    })));
+  }
+
+  /** Records each mark that is new, has changed or has gone. @throws CannotWrite, FolderInUse */
+  noteOthersMarks(rows: readonly Met[]): void {
+    const {lab} = this.place;
+    const pointsByUser = new Map(this.lines.flatMap(({students = []}) => students)
+      .flatMap(({found}) => (found?.lab === lab ? [[found.user, found.points] as const] : [])));
+    const changed = rows.filter(row => row.othersMark !== pointsByUser.get(row.participant.userId));
+    this.append(changed.map(({participant, grade, othersMark: points}) => ({
+      who: this.referTo(grade),
+      found: {lab, user: participant.userId, ...points !== undefined && {points}},
+    })));
+  }
+
+  private referTo(grade: Grade): GivenEntry['who'] {
+    const {grades, place: {lab}} = this;
+    return grades.peopleOf(grade).map(person => referToPerson(person, grades.people, lab));
+  }
+
+  private append(students: readonly GivenEntry[]): void {
+    const lines = makeGivenLines({students}, [...this.lines, ...this.grades.acts]);
     if (lines.length === 0) return;
     this.record(lines);
     this.lines.push(...lines);

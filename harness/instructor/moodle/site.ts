@@ -1,16 +1,20 @@
 /**
- * The requests to a course's Moodle. No other file of the kit talks to it.
+ * The requests to a course's Moodle. All other files talk to it through this one.
  *
  * Promises: a token or a password goes only to the course's own address, in the body of a request,
  * over HTTPS or to this machine. No redirect is followed. Every failure is one line without either.
- * Read next: answers.ts; assignment.ts.
+ * Only a request that changes nothing is repeated.
+ * Read next: answers.ts; connection.ts; assignment.ts.
  */
 import type {ValidateFunction} from 'ajv';
+import {progress} from '../../system/progress';
 import {WrongUse} from '../../system/wrong-use';
 import {compileValidator} from '../inputs/schema-validator';
 import {oneLine} from '../model/plain-text';
 import {SCHEMAS} from './answers';
 import type {Answers, FileAnswer} from './answers';
+import {Connection} from './connection';
+import type {Reply} from './connection';
 
 export interface CourseAddress {
   /** The site's address, which ends with a slash. */
@@ -30,8 +34,9 @@ interface ErrorAnswer {
 
 const EXAMPLE = '"moodle": {"course": "https://moodle.example.edu/course/view.php?id=42"}';
 const THIS_MACHINE = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
-const ANSWER_BYTES_MAX = 256 * 1024 * 1024;
 const REQUESTS_AT_ONCE = 4;
+/** Every request is a POST, so only its name tells. Moodle deletes an unused draft by itself. */
+const REPEATABLE = /_(?:get|list)_|^webservice\/upload\.php$/;
 /** The functions of assignments give this warning for an empty list. */
 const NOTHING_FOUND = '3';
 
@@ -87,12 +92,14 @@ export function connect(address: string | undefined, token: string): Site {
 
 /** All methods throw WrongUse. */
 export class Site {
+  readonly connection: Connection;
   private readonly validators = new Map<keyof Answers, ValidateFunction>();
   readonly #secret: string;
 
   /** @param secret is the token, or the password for `logIn`. */
   constructor(readonly course: CourseAddress, secret: string) {
     this.#secret = secret;
+    this.connection = new Connection(course.root, text => this.quote(text));
   }
 
   /** Texts come as they are stored, so that a comment can be saved again unchanged. */
@@ -122,7 +129,8 @@ export class Site {
       throw new WrongUse(`Moodle has "${this.quote(filename)}" at another address than ` +
         `${this.course.root}, and the token goes nowhere else: correct it in course.json`);
     }
-    const {content, isJson} = await this.post(address, toForm({token: this.#secret}));
+    const {content, isJson} =
+      await this.connection.repeat(() => this.post(address, toForm({token: this.#secret})));
     if (content.length === filesize) return content;
     if (isJson) this.refuseError(this.parse(content));
     throw new WrongUse(`Moodle sent ${content.length} bytes for "${this.quote(filename)}", ` +
@@ -132,7 +140,9 @@ export class Site {
   private async ask<Name extends keyof Answers>(
     name: Name, page: string, form: URLSearchParams | FormData,
   ): Promise<Answers[Name]> {
-    const answer = this.parse((await this.post(this.course.root + page, form)).content);
+    const post = (): Promise<Reply> => this.post(this.course.root + page, form);
+    const {content} = await (REPEATABLE.test(name) ? this.connection.repeat(post) : post());
+    const answer = this.parse(content);
     this.refuseError(answer);
     const validate = this.validators.get(name) ?? compileValidator(SCHEMAS[name], {});
     this.validators.set(name, validate);
@@ -142,20 +152,10 @@ export class Site {
       `${instancePath} ${message}`.trim()}): use downloaded files with this version of Moodle`);
   }
 
-  private async post(
-    address: string, body: URLSearchParams | FormData,
-  ): Promise<{readonly content: Buffer; readonly isJson: boolean}> {
-    try {
-      const response = await fetch(address, {method: 'POST', body, redirect: 'manual'});
-      const content = await readBody(response);
-      if (!response.ok) throw new WrongUse(this.explainStatus(response.status));
-      return {content, isJson: response.headers.get('content-type')?.includes('json') === true};
-    } catch (error) {
-      if (error instanceof WrongUse) throw error;
-      const {message, code} = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-      throw new WrongUse(`the connection to ${this.course.root} failed ` +
-        `(${this.quote(message || code)}): run this command again`);
-    }
+  private async post(address: string, body: URLSearchParams | FormData): Promise<Reply> {
+    const reply = await this.connection.post(address, body);
+    if (reply.status >= 300) throw new WrongUse(this.explainStatus(reply.status));
+    return reply;
   }
 
   private explainStatus(status: number): string {
@@ -208,21 +208,15 @@ function toForm(fields: Fields): URLSearchParams {
     Object.entries(fields).map(([name, value]): [string, string] => [name, String(value)]));
 }
 
-async function readBody({body}: Response): Promise<Buffer> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of body as AsyncIterable<Uint8Array> | null ?? []) {
-    bytes += chunk.length;
-    if (bytes > ANSWER_BYTES_MAX) throw new WrongUse('Moodle\'s answer has more than 256 MB');
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
-}
-
-/** Works on a few items at once. After a failure it begins no more, and awaits those it began. */
+/**
+ * Works on a few items at once. After a failure it begins no more, and awaits those it began.
+ *
+ * @param activity is shown with the count of finished items, as in 'Fetching files: 7 of 300'.
+ */
 export async function mapRequests<Item, Result>(
-  items: readonly Item[], work: (item: Item) => Promise<Result>,
+  items: readonly Item[], work: (item: Item) => Promise<Result>, activity?: string,
 ): Promise<readonly Result[]> {
+  let doneCount = 0;
   const results: Result[] = [];
   const failures: unknown[] = [];
   const queue = items.entries();
@@ -230,6 +224,8 @@ export async function mapRequests<Item, Result>(
     for (const [position, item] of queue) {
       if (failures.length > 0) return;
       await work(item).then(result => results[position] = result, error => failures.push(error));
+      doneCount++;
+      if (activity !== undefined) progress.show(`${activity}: ${doneCount} of ${items.length}`);
     }
   }));
   if (failures.length > 0) throw failures[0];

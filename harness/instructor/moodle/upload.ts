@@ -3,7 +3,8 @@
  *
  * Promises: the journal has each grade before Moodle does, so a repeat finishes a killed run. A
  * save keeps the comment and the workflow state, and is for one student, even in a group. It is
- * left out if somebody else has saved since the comparison.
+ * left out if somebody else has saved since the comparison. It is repeated only if the site has
+ * turned it away.
  * Read next: cells.ts; plan.ts; commands/course-upload.ts.
  */
 import {definedFields} from '../../host/json';
@@ -13,11 +14,15 @@ import type {ClassGrades} from '../points/class-grades';
 import type {Assignment} from './assignment';
 import {findCells, makeNewsSearch} from './cells';
 import type {Cell} from './cells';
-import {digestPage, PAGE_NAME, readHoldings, readSavedSeconds, readStamp} from './holdings';
+import {PassingFailure} from './connection';
+import {GradeList} from './grade-list';
+import {
+  digestPage, isEqualTo, PAGE_NAME, readHoldings, readSavedSeconds, readStamp,
+} from './holdings';
 import type {Holding} from './holdings';
 import {listParticipants} from './participants';
 import type {Participant} from './participants';
-import {isEqualTo, isHeld, leaveAlone, planStep} from './plan';
+import {findOthersMark, isHeld, leaveAlone, planStep} from './plan';
 import type {Step, Wanted} from './plan';
 import {SentGrades} from './sent-grades';
 import type {Recorded} from './sent-grades';
@@ -27,6 +32,10 @@ export interface Row extends Cell {
   readonly wanted: Wanted;
   readonly holding: Holding;
   readonly step: Step;
+  /** Her points in Moodle, if somebody else has set them and they differ from the kit's. */
+  readonly othersMark: number | undefined;
+  /** True if the kit's save got no answer, so that only reading back tells if it arrived. */
+  readonly isUnanswered?: true;
   /** The time of the kit's save, if it has just sent an unreleased grade. */
   readonly savedSeconds?: number;
 }
@@ -39,6 +48,11 @@ export interface Comparison {
   readonly waiting: readonly Participant[];
   /** The kit has sent these a grade, but they have left the course's class. */
   readonly departed: readonly Participant[];
+}
+
+export interface Outcome {
+  readonly arrived: readonly Row[];
+  readonly lost: readonly Row[];
 }
 
 export interface UploadSource {
@@ -57,10 +71,12 @@ const HTML_FORMAT = 1;
 /** All methods throw WrongUse. */
 export class LabUpload {
   private readonly sent: SentGrades;
+  private readonly gradeList: GradeList;
 
   constructor(private readonly assignment: Assignment, private readonly source: UploadSource) {
     const {grades, lab, record} = source;
     this.sent = new SentGrades(grades, {assignment: assignment.id, lab}, record);
+    this.gradeList = new GradeList(assignment);
   }
 
   /** It changes nothing. */
@@ -68,38 +84,40 @@ export class LabUpload {
     const {assignment, source: {grades, lab, makePage}} = this;
     const {cells, strangers, unlisted, waiting} =
       findCells(await listParticipants(assignment), grades, lab);
-    const holdings = await readHoldings(assignment, cells.map(({participant}) => participant));
+    const holdings = await this.readHoldings(cells);
     const findNews = makeNewsSearch(assignment, grades, lab);
     const rows = await mapRequests([...cells.entries()], async ([position, cell]) => {
       const {participant, grade, points} = cell;
       const holding = holdings[position]!;
       const wanted = points === undefined ? {} : {points, page: digestPage(makePage(grade))};
-      const step = planStep(wanted, holding, this.sent.findHistory(participant));
+      const history = this.sent.findHistory(participant);
       const reason = this.findDoubt(cell, await findNews(cell));
-      return {...cell, wanted, holding, step: reason === undefined ? step : leaveAlone(reason)};
-    });
+      const step = reason === undefined ? planStep(wanted, holding, history) : leaveAlone(reason);
+      return {...cell, wanted, holding, step, othersMark: findOthersMark(wanted, holding, history)};
+    }, 'Comparing');
     const departed =
       strangers.filter(one => this.sent.findHistory(one).sent.at(-1)?.points !== undefined);
     return {rows, unlisted, waiting, departed};
   }
 
-  /** Returns the rows that were due and did not arrive, with what Moodle holds now. */
-  async send(rows: readonly Row[], onSaved: (count: number) => void): Promise<readonly Row[]> {
+  /** Returns the rows that were due, with what Moodle holds now. */
+  async send(rows: readonly Row[]): Promise<Outcome> {
     const due = rows.filter(({step}) => step.kind === 'send');
+    this.sent.noteOthersMarks(rows);
     this.sent.add(due.map(({participant, grade, wanted}) => ({participant, grade, ...wanted})));
-    let count = 0;
-    const tried = await mapRequests(due, async row => {
-      const outcome = await this.sendRow(row);
-      onSaved(++count);
-      return outcome;
-    });
-    const holdings = await readHoldings(this.assignment, due.map(({participant}) => participant));
+    const tried = await mapRequests(due, row => this.sendRow(row), 'Sending');
+    const holdings = await this.readHoldings(due);
     const read = tried.map((row, position) => ({...row, holding: holdings[position]!}));
     const lost = read.filter(({participant, wanted, holding, step}) =>
       step.kind !== 'send' || !isHeld(wanted, holding, this.sent.findHistory(participant)));
+    const arrived = read.filter(row => !lost.includes(row));
     const found = rows.filter(row => row.step.kind === 'same' && this.isUnrecorded(row));
-    this.sent.add([...found, ...read.filter(row => !lost.includes(row))].map(recordAsRead));
-    return lost;
+    this.sent.add([...found, ...arrived].map(recordAsRead));
+    return {arrived, lost};
+  }
+
+  private readHoldings(cells: readonly Cell[]): Promise<readonly Holding[]> {
+    return readHoldings(this.assignment, cells.map(({participant}) => participant));
   }
 
   private findDoubt({grade, points = 0, mayBeNamesake}: Cell, news?: string): string | undefined {
@@ -119,22 +137,33 @@ export class LabUpload {
 
   private async sendRow(row: Row): Promise<Row> {
     const {site} = this.assignment;
-    const {participant, grade, points, holding} = row;
-    const area = points === undefined
+    const area = row.points === undefined
       ? (await site.call('core_files_get_unused_draft_itemid')).itemid
-      : await site.upload(PAGE_NAME, this.source.makePage(grade));
+      : await site.upload(PAGE_NAME, this.source.makePage(row.grade));
+    const tried = await site.connection.repeat(() => this.saveIfUntouched(row, area));
+    if (tried.step.kind !== 'send' || row.holding.unreleased === undefined) return tried;
+    // A tutor may save again before the class is read back.
+    return {...tried, savedSeconds: await readSavedSeconds(this.gradeList, row.participant)};
+  }
+
+  private async saveIfUntouched(row: Row, area: number): Promise<Row> {
+    const {participant, points, holding} = row;
     // A large class takes minutes, while tutors mark on.
-    if (await readStamp(this.assignment, participant) !== holding.stamp) {
+    if (await readStamp(this.assignment, participant, this.gradeList) !== holding.stamp) {
       return {...row, step: leaveAlone('somebody has just saved there, so run this command again')};
     }
-    if (points === undefined && holding.isOfEarlierAttempt) {
-      // Moodle ignores the clearing of an attempt that has no grade, and keeps the gradebook's.
-      await this.save(row, holding.points!, area);
+    try {
+      if (points === undefined && holding.isOfEarlierAttempt) {
+        // Moodle ignores the clearing of an attempt that has no grade, and keeps the gradebook's.
+        await this.save(row, holding.points!, area);
+      }
+      await this.save(row, points ?? NO_GRADE, area);
+      return row;
+    } catch (error) {
+      if (!(error instanceof PassingFailure) || error.wasTurnedAway) throw error;
+      await this.assignment.site.connection.pause(error.pauseSeconds ?? 0);
+      return {...row, isUnanswered: true};
     }
-    await this.save(row, points ?? NO_GRADE, area);
-    if (holding.unreleased === undefined) return row;
-    // A tutor may save again before the class is read back.
-    return {...row, savedSeconds: await readSavedSeconds(this.assignment, participant)};
   }
 
   private async save({participant, holding}: Row, points: number, area: number): Promise<void> {

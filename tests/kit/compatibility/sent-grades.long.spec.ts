@@ -1,5 +1,6 @@
 /** A stored journal says which grades and pages the kit has sent to Moodle. */
 import {expect} from 'chai';
+import {findOthersMarks} from '../../../harness/instructor/commands/others-marks';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {ConnectedCourse} from '../moodle/connected-course';
 import {unpack} from './archive';
@@ -16,6 +17,18 @@ describe('the journal of a course that has sent its grades to Moodle', () => {
         .flatMap(entry => entry.sent ?? []);
       expect(sent.map(({points, isRead}) => `${points}${isRead ? ' read' : ''}`))
         .to.deep.equal(['5', '5 read', '1', '1 read', '0', '0 read']);
+    } finally {
+      trial.remove();
+    }
+  });
+
+  it('has the marks that somebody else has set there', async () => {
+    const trial = new ConnectedCourse('https://moodle.example/course/view.php?id=2');
+    try {
+      await unpack(fixture('sent-2', 'course.tar.br'), trial.folder);
+      const subjects = findOthersMarks(currentGrades(trial.open())).flatMap(({about}) => about);
+      expect(subjects).to.have.length(1);
+      expect(subjects[0]!.detail).to.match(/^6.5 in Moodle, 6 here.*eva@uni.example" 1 \+0.5/);
     } finally {
       trial.remove();
     }

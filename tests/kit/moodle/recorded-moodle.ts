@@ -23,8 +23,12 @@ export interface Recording {
   readonly scenes: Record<string, Record<string, string[]>>;
 }
 
+interface Reports {
+  readonly usergrades: readonly {readonly userid: number}[];
+}
+
 export const TOKEN = 'madeUpToken0123456789';
-const VARYING = /token|password|wsfunction|moodlews|filemanager|file_1/;
+const VARYING = /token|password|wsfunction|moodlews|filemanager|file_1|since/;
 
 export class RecordedMoodle {
   root = '';
@@ -57,6 +61,14 @@ export class RecordedMoodle {
 
   play(scene: string): void {
     this.answers = structuredClone(this.recording.scenes[scene]!);
+    for (const [key, texts] of Object.entries(this.answers)) {
+      // One report of the whole class answers for each of its students.
+      if (!/^gradereport\S+ courseid=\d+$/.test(key)) continue;
+      for (const report of texts.flatMap(text => (JSON.parse(text) as Reports).usergrades)) {
+        (this.answers[`${key} userid=${report.userid}`] ??= [])
+          .push(JSON.stringify({usergrades: [report]}));
+      }
+    }
     this.requests.length = 0;
     this.intercept = undefined;
   }
@@ -67,6 +79,7 @@ export class RecordedMoodle {
 
   async answer({url, form, key}: Request): Promise<string | Buffer> {
     if (url.endsWith('/feedback.html')) return this.pagesByUser.get(this.usersByPage.get(url)!)!;
+    if (key === 'core_webservice_get_site_info') return '{"release":"4.5.6 (Build: 20250811)"}';
     const text = this.answers[key]?.shift()?.replaceAll('SITE', this.root);
     if (text === undefined) throw new Error(`not recorded: ${key}`);
     const user = String(form.get('userid'));

@@ -107,8 +107,9 @@ describe('a term with a connected Moodle', () => {
   it('finishes a run that broke off, and then sends nothing more', async () => {
     moodle.play('broken');
     moodle.intercept = ({key}, response) =>
-      key.startsWith('gradereport') && moodle.listSaves().length > 0 && !!response.destroy();
-    expect(await failureOf(trial.upload(1))).to.match(/^WrongUse: the connection .* failed/);
+      moodle.listSaves().length === 7 && !key.includes('save_grade') &&
+      !!response.writeHead(500).end();
+    expect(await failureOf(trial.upload(1))).to.match(/^WrongUse: .* status 500/);
     moodle.play('repeat');
     expect(await trial.upload(1)).to.match(/Nothing was sent. Moodle has lab 1 as.*\nexit 0/);
   });

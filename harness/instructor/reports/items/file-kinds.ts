@@ -211,7 +211,8 @@ export const FILE_KINDS = {
       'never clears somebody else\'s mark or excuse, or the marks of a student who has left. ' +
       'Moodle\'s worksheet cannot clear a grade at all.',
     choices: [
-      `If a mark is wrong, clear it on the platform. ${REFRESH}`,
+      'If a mark is wrong, clear it on the platform. Then run course report with a new export or ' +
+        'worksheet, or course upload if you use that.',
       'If a mark is right, record it with: course adjust STUDENT {lab} POINTS REASON',
       'If an excuse is right, run: course excuse STUDENT {lab}',
     ],
