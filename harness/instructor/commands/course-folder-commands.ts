@@ -27,6 +27,8 @@ export function addCourseFolderCommands(program: Command): void {
     .option('--zone <zone>', 'the time zone, such as Europe/London (default: this machine\'s)')
     .option('--platform <name>', 'canvas, moodle, gradescope or other')
     .option('--students <file>', 'the class list as CSV, such as your platform\'s export', oneList)
+    .option('--moodle <address>',
+      'the course\'s page in Moodle, from which the kit takes the class and finds the assignments')
     .option('--due <lab=date>',
       'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
     .option('--policy <file>', 'start with the settings of this policy')

@@ -35,6 +35,7 @@ import {shardJournalsBeside} from '../upkeep/one-journal';
 import {findClassItems, findOverriddenAdjustments} from './course-notes';
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
+import {findJoiners} from './joiners';
 import {findMissingWork, findUngradedLabs} from './missing-work';
 import {findCommonItems} from './result-items';
 import {findRulesItems} from './rules-items';
@@ -55,7 +56,7 @@ export function courseItems(course: CourseFolder, grades: ClassGrades): readonly
     ...joinedItem(notes, {kind: 'class-list', labs: ALL_LABS}),
     ...joinedItem(teamNotes, {kind: 'teams-file', labs: listTeamLabs(course)}),
     ...findIgnoredSectionColumns(course), ...findTeamItems(grades),
-    ...findTeamSlips(course, grades),
+    ...findTeamSlips(course, grades), ...findJoiners(course, grades),
     ...findClassItems(grades), ...findOverriddenAdjustments(grades),
     ...findPairItems(listStandingPairs(findings, grades)),
     ...findHeldGrades(grades), ...findHousekeeping(course, findings, grades),

@@ -2,7 +2,7 @@
  * `flotilla course new`: makes the folder of a course. In a terminal it asks for what no flag says.
  *
  * Promises: every answer is checked before the first file is written.
- * Read next: course-folder/new-course.ts; course-folder/take-over.ts.
+ * Read next: course-folder/new-course.ts; course-folder/take-over.ts; moodle-setup.ts.
  */
 import fs from 'node:fs';
 import os from 'node:os';
@@ -19,6 +19,7 @@ import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
 import {readLastYear} from '../course-folder/next-year';
+import {writeStudentList} from '../course-folder/student-lines';
 import {
   makeTeamFiles, policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
@@ -33,6 +34,7 @@ import {withDefaultRules} from '../../scenario/default-rules';
 import {allLabs} from '../../scenario/labs';
 import {nameNumbers} from '../../scenario/step-point-words';
 import {copyFolder} from '../../system/copy-folder';
+import {takeMoodleToken} from '../../system/moodle-token';
 import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
@@ -42,16 +44,22 @@ import {isTimeZone} from '../model/calendar';
 import {DEFAULT_POLICY, dueDatesIn} from '../model/policy';
 import type {Policy} from '../model/policy';
 import {isClearZoneName, suggestZone} from '../model/zone-names';
+import {connect, readCourseAddress} from '../moodle/site';
 import {naming} from '../people/name-list';
 import {dueDateFrom} from './course-adjust';
 import {CourseChange} from './course-reports';
+import {offerLogin} from './course-token';
 import {wholeLab} from './grade-options';
+import {readMoodleSetup, WITHOUT_LOGIN} from './moodle-setup';
+import type {MoodleSetup} from './moodle-setup';
 
 export interface NewCourseOptions {
   readonly name?: string;
   readonly zone?: string;
   readonly platform?: string;
   readonly students?: string;
+  /** The address of the course's page in Moodle. */
+  readonly moodle?: string;
   /** Each is a lab and a date: '1=2026-10-16 23:59'. */
   readonly due?: readonly string[];
   readonly policy?: string;
@@ -84,8 +92,28 @@ export async function courseNewCommand(folder: string, options: NewCourseOptions
   const answers = terminal === undefined ? options
     : await askAboutCourse(options, question => terminal.question(question).catch(stop));
   terminal?.close();
-  makeCourse(folder, answers);
+  if (answers.moodle === undefined) makeCourse(folder, answers);
+  else await makeMoodleCourse(folder, answers, await findToken(answers, answers.moodle));
   await leave(0);
+}
+
+/** Returns an empty token if nobody logs in. @throws WrongUse */
+async function findToken(options: NewCourseOptions, address: string): Promise<string> {
+  checkGiven(options);
+  const token = takeMoodleToken();
+  return token === '' && process.stdin.isTTY ? offerLogin(readCourseAddress(address)) : token;
+}
+
+/** @param token may be empty. @throws WrongUse */
+export async function makeMoodleCourse(
+  folder: string, options: NewCourseOptions, token: string,
+): Promise<void> {
+  checkGiven(options);
+  const {old, policy} = readOrigin(options);
+  const hasList = options.students !== undefined || old !== undefined;
+  const setup = token === '' ? WITHOUT_LOGIN
+    : await readMoodleSetup(connect(options.moodle, token), policy, {hasList});
+  makeCourse(folder, {...options, platform: 'moodle'}, setup);
 }
 
 /** Repeats a question until its answer can be used. An empty answer takes the default. */
@@ -101,6 +129,7 @@ export async function askAboutCourse(
   };
   const answers: Partial<Record<Asked, string>> = {};
   for (const key of ['name', 'zone', 'platform', 'students'] as const) {
+    if (options.moodle !== undefined && (key === 'platform' || key === 'students')) continue;
     let mistake = '';
     while (options[key] === undefined && answers[key] === undefined) {
       const answer = answerFrom(key, await ask(mistake + questions[key]));
@@ -136,24 +165,42 @@ function checkGiven(options: NewCourseOptions): void {
   for (const key of ['name', 'zone', 'platform', 'students'] as const) {
     if (options[key] !== undefined) CHECKS[key](options[key]);
   }
+  const {moodle, platform = 'moodle'} = options;
+  if (moodle === undefined) return;
+  if (platform !== 'moodle') refuse(`--moodle does not go with --platform ${platform}`);
+  try {
+    readCourseAddress(moodle);
+  } catch {
+    refuse('--moodle needs the address of the course\'s page, with https://, such as ' +
+      '"https://moodle.example.edu/course/view.php?id=42"');
+  }
+}
+
+function readOrigin(options: NewCourseOptions): {
+  lastYear: ReturnType<typeof readLastYear>; old: OldResults | undefined; policy: Policy;
+} {
+  const {from} = options;
+  const lastYear = from === undefined ? undefined : readLastYear(from);
+  const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
+  // The rules go into course.json, so that the instructor sees them and older kits apply them.
+  const policy = withDefaultRules(policyFor(options, (lastYear ?? old)?.policy), old?.policy);
+  return {lastYear, old, policy};
 }
 
 /** @throws WrongUse */
-export function makeCourse(folder: string, options: NewCourseOptions): void {
+export function makeCourse(folder: string, options: NewCourseOptions, setup?: MoodleSetup): void {
   checkGiven(options);
-  const {name, platform, students, from} = options;
-  const lastYear = from === undefined ? undefined : readLastYear(from);
-  const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
+  const {name, platform, students, from, moodle} = options;
+  const {lastYear, old, policy} = readOrigin(options);
   const rubric = lastYear && readCarriedRubric(from!);
-  // The rules go into course.json, so that the instructor sees them and older kits apply them.
-  const policy = withDefaultRules(policyFor(options, (lastYear ?? old)?.policy), old?.policy);
   const teamFiles = old === undefined ? [] : makeTeamFiles(old.grades.people);
   const teams = Object.fromEntries(teamFiles.map(file => [file.range, file.name]));
   const paths = writeNewCourse(folder, {
     ...lastYear?.settings, ...teamFiles.length === 0 ? {} : {teams},
     ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
-    ...policySettings(policy),
+    ...moodle === undefined ? {} : {moodle: {course: moodle}}, ...policySettings(policy),
   });
+  if (setup !== undefined) fs.writeFileSync(paths.studentsFile, writeStudentList(setup.students));
   if (lastYear === undefined) writePointLists(paths, policy);
   else if (fs.existsSync(lastYear.testsFolder)) copyFolder(lastYear.testsFolder, paths.testsFolder);
   if (lastYear !== undefined) copyOwnText(from!, paths.folder);
@@ -165,12 +212,13 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const count = members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
-  for (const note of [...notesOnZone(policy), ...exportNotes]) print(note);
+  for (const note of [...setup?.notes ?? [], ...notesOnZone(policy), ...exportNotes]) print(note);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
   for (const note of notesOnCopiedText(paths.folder)) print(note);
   if (rubric !== undefined) for (const line of describeCarriedRubric(rubric)) print(line);
   if (old === undefined) {
-    if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
+    const needsDates = moodle === undefined && dueDatesIn(policy).length === 0;
+    if (needsDates) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
     const cap = policy.safety?.labAtMost ?? 1;
     if (cap < 1) {
       print(`A lab that can lose data earns at most ${percent(cap)} of its points: see ` +

@@ -72,6 +72,14 @@ interface ParticipantAnswer {
   readonly groupname?: string;
 }
 
+/** Moodle gives only the fields that were asked for, and that the login may see. */
+export interface UserAnswer {
+  readonly id: number;
+  readonly fullname?: string;
+  readonly email?: string;
+  readonly idnumber?: string;
+}
+
 interface FlagsAnswer {
   readonly userid: number;
   readonly extensionduedate: number;
@@ -115,6 +123,7 @@ export interface Answers {
   /** Only a login that may edit the assignment gets its method. It is null for simple grading. */
   core_course_get_course_module:
     {readonly cm: {readonly advancedgrading?: readonly {readonly method: string | null}[]}};
+  core_enrol_get_enrolled_users: readonly UserAnswer[];
   mod_assign_list_participants: readonly ParticipantAnswer[];
   mod_assign_get_participant: {readonly duedate: number};
   mod_assign_get_submissions: OfAssignments<'submissions', SubmissionAnswer>;
@@ -177,6 +186,7 @@ export const SCHEMAS: Readonly<Record<keyof Answers, object>> = {
   mod_assign_get_assignments: record({courses: list({assignments: ASSIGNMENTS})}),
   core_course_get_course_module:
     record({cm: record({}, {advancedgrading: list({method: {...TEXT, nullable: true}})})}),
+  core_enrol_get_enrolled_users: list({id: INTEGER}, {fullname: TEXT, email: TEXT, idnumber: TEXT}),
   mod_assign_list_participants: list({id: INTEGER, fullname: TEXT},
     {email: TEXT, idnumber: TEXT, groupid: INTEGER, groupname: TEXT}),
   mod_assign_get_participant: record({duedate: INTEGER}),

@@ -71,7 +71,7 @@ export class Table {
   private readonly isFromBrightspace: boolean;
 
   private constructor(
-    private readonly saved: SavedText, private readonly delimiter: string,
+    private readonly saved: SavedText, readonly delimiter: string,
     private readonly titleRow: RawRow | undefined,
     /** Those below the header, but for empty ones. They may be shorter than it. */
     readonly rows: readonly Row[],
