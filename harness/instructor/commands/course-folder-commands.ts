@@ -191,7 +191,7 @@ function addMarkingCommands(course: Command): void {
     .description('record the cells that you have changed in a marking sheet')
     .argument('<file>', 'the sheet, saved as CSV')
     .option('--correction', 'it corrects the file that was given from this path: remove the ' +
-      'values that you have emptied')
+      'values that you have emptied or reworded')
     .option('--copy', 'it is a colleague\'s copy: keep the values that it lacks')
     .option('--remove-missing', 'remove the values that it lacks, whichever copy of the sheet ' +
       'gave them')
