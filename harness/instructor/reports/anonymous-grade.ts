@@ -10,7 +10,7 @@ import {definedFields} from '../../host/json';
 import {labTestFolders} from '../../parts/build';
 import {listKitFiles, readKitFile} from '../../parts/kit-files';
 import {RULE_TABLE} from '../../rules/table';
-import {UNREADABLE} from '../../scenario/fault-watch';
+import {MISSING_FILE, UNREADABLE} from '../../scenario/fault-watch';
 import {LAB_FILES} from '../../submission/file-rule';
 import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
@@ -123,7 +123,8 @@ function describeFailure(test: ScenarioGrade): string | undefined {
   if (test.verdict === 'not written') return 'a function that is still missing';
   const syntaxError = notLoaded(test);
   if (syntaxError !== undefined) return findPlace(syntaxError) ?? 'A file does not compile';
-  if (hasBrokenFile(test)) return 'A file does not load, or lacks an export.';
+  const isOtherLoadError = hasBrokenFile(test) && test.rule !== MISSING_FILE;
+  if (isOtherLoadError) return 'A file does not load, or lacks an export.';
   const title = RULE_TABLE.get(test.rule ?? '')?.title;
   return title && `${title}.`;
 }

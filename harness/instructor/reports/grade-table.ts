@@ -97,7 +97,7 @@ function newsOf(grade: Grade): string | undefined {
   if (handedInNothing === true) {
     if (grade.maybeAlso !== undefined) return 'an upload of this name waits';
     if (isKnownToHaveNothing(grade)) return 'nothing was handed in';
-    return grade.unwitnessed ? 'no submission, and no 0 yet' : 'nothing is graded yet';
+    return grade.unwitnessed ? 'no submission, and no 0 yet' : 'no submission is graded yet';
   }
   const isAllRefused = refused !== undefined && refusals?.length === notGraded?.length;
   if (isAllRefused) return `refused: ${refused}`;

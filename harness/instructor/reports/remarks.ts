@@ -93,11 +93,10 @@ export function shareOfCap(
 export function remarksOn(grade: Grade): readonly string[] {
   const {labs, handedInNothing} = grade;
   const {unit, left} = freeTime(grade);
-  const {missed = [], excused = [], ownDueDates = [], withdrawn = []} = grade;
+  const {excused = [], ownDueDates = [], withdrawn = []} = grade;
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
-    ...handedInNothing === true && withdrawn.length === 0
-      ? [isKnownToHaveNothing(grade) ? 'Nothing was handed in.' : 'Nothing is graded yet.'] : [],
+    ...handedInNothing === true && withdrawn.length === 0 ? remarksOnNoWork(grade) : [],
     ...withdrawn.map(lab => `The staff withdrew a submission for lab ${lab}.`),
     ...refusalSentences(grade),
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
@@ -107,7 +106,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...ownDueDates.map(date => dueDateInWords(date, grade)),
     ...adjustmentsInWords(withoutRubric(grade)),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
-    ...missed.length === 0 ? [] : [`Not handed in, and so 0 points: ${labsInWords(missed)}.`],
+    ...remarksOnMissed(grade),
     ...remarksOnUngraded(grade),
     ...gradedExtras(grade).filter(({answers}) => answers === undefined)
       .map(one => `${one.heading}: 0 of ${one.pointsMost} points, because ${one.whyNothing}.`),
@@ -115,6 +114,18 @@ export function remarksOn(grade: Grade): readonly string[] {
       `${counted(left, unit)} left that cost nothing.`,
     ],
   ];
+}
+
+/** A 0 for missing work is a grade, and so are points from the staff. */
+function remarksOnNoWork(grade: Grade): readonly string[] {
+  if (isKnownToHaveNothing(grade)) return ['Nothing was handed in.'];
+  return grade.missed === undefined ? ['No submission is graded yet.'] : [];
+}
+
+function remarksOnMissed({missed = [], adjustments = []}: Grade): readonly string[] {
+  if (missed.length === 0) return [];
+  const source = adjustments.some(({lab}) => missed.includes(lab)) ? ' from the tests' : '';
+  return [`Not handed in, and so 0 points${source}: ${labsInWords(missed)}.`];
 }
 
 /** Says how the labs count that have no grade and were not missed. */

@@ -21,7 +21,7 @@ import {nameForStaff, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
 import {classPage} from './class/class-page';
 import type {ClassScope} from './class/class-page';
-import {findComment, mistakeFile} from './class/mistake-list';
+import {listAnswers, mistakeFile} from './class/mistake-list';
 import {mistakePage} from './class/mistake-page';
 import type {Progress} from './class/progress-part';
 import {hasRunForClass, runPage} from './class/run-page';
@@ -187,7 +187,7 @@ function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: Repo
   const labs = view.labs.map(({lab, name}) => [lab, name]);
   const example = findExampleRun(mistake, mistake.cases[0]!.lab)?.name;
   return JSON.stringify(
-    [view.courseName, labs, mistake.harm, findComment(mistake), cases, example]);
+    [view.courseName, labs, mistake.harm, listAnswers(mistake), cases, example]);
 }
 
 function describeLink(entry: Entry | undefined): unknown {

@@ -50,9 +50,10 @@ export function mistakeFile({id}: Pick<ClassMistake, 'id'>, kind: 'code' | 'run'
   return `mistakes/${name}.${kind}.html`;
 }
 
-/** Returns the staff's comment on a mistake, if they have written one. */
-export function findComment({id, grades}: ClassMistake): string | undefined {
-  return grades[0]?.comments?.find(({mistake}) => mistake === id)?.text;
+/** Lists the staff's answers to a mistake. */
+export function listAnswers({id, grades}: ClassMistake): readonly string[] {
+  const comments = grades[0]?.comments ?? [];
+  return comments.filter(({mistake}) => mistake === id).map(({text}) => text);
 }
 
 /** Leaves out the mistakes that only waiting senders make. */
@@ -75,7 +76,7 @@ function mistakeRow(mistake: ClassMistake, view: ClassView, scope: ClassScope): 
   }
   facts.push(html`<span class="cost">${describeCost(mistake)}</span>`);
   if (view.courseName !== undefined) {
-    facts.push(findComment(mistake) === undefined ? 'no comment yet' : 'has your comment');
+    facts.push(listAnswers(mistake).length === 0 ? 'no comment yet' : 'has your comment');
   }
   return html`<li><div class="tally"><b>${count}</b> ${count === 1 ? 'student' : 'students'}</div>
 <div><b>${brief(mistake.title, 200)}</b>

@@ -23,7 +23,7 @@ import {page} from '../page';
 import {markedText, staffNote} from '../prose';
 import {classHeader} from './class-page';
 import {CLASS_STYLE} from './class-style';
-import {findComment, mistakeFile} from './mistake-list';
+import {listAnswers, mistakeFile} from './mistake-list';
 import {hasRunForClass} from './run-page';
 import {sendersInWords} from '../../senders';
 
@@ -74,8 +74,8 @@ ${group[0]!.content}</article>\n`);
 }
 
 function commentPart(mistake: ClassMistake, {courseName}: ClassView): Content {
-  const comment = findComment(mistake);
-  if (comment !== undefined) return staffNote('Your comment', comment);
+  const answers = listAnswers(mistake);
+  if (answers.length > 0) return answers.map(answer => staffNote('Your comment', answer));
   if (courseName === undefined) return NOTHING;
   return html`<p class="quiet">To answer all of them at once, run
 <code>npx flotilla course open ${mistake.lab}</code>. Or run

@@ -98,7 +98,11 @@ export function timeliness(grade: Grade, lab: number): string {
   if (state !== 'graded') return state === 'handed in nothing' ? 'nothing' : state;
   if (grade.awaitingTime?.includes(lab)) return 'no time';
   const late = grade.late.find(lateness => lateness.lab === lab);
-  if (late === undefined) return 'not late';
+  if (late === undefined) {
+    const counted = grade.accounts?.find(account => account.lab === lab)
+      ?.attempts.find(({isCounted}) => isCounted);
+    return counted?.isLatenessUnknown ? 'may be late' : 'not late';
+  }
   if (late.isTimeUnknown === true) return 'late, time unknown';
   return `${late.hours ? countOf(late.hours.late, 'hour') : countOf(late.daysLate, 'day')} late`;
 }

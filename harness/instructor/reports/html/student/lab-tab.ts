@@ -104,19 +104,21 @@ function columnsInWords({columns = []}: Grade, {lab}: LabGrade): string {
 
 function staffComments(comments: readonly StaffComment[], pane: CodePane): Content {
   const notes: Content[] = [];
-  const links: Content[] = [];
+  const placed: {readonly line: string; readonly link: Content; readonly points: string}[] = [];
   for (const comment of comments) {
     const {text, place, writtenOn} = comment;
     const points = commentPoints(comment, signedText);
     const about = writtenOn === undefined ? points : `${points}, on ${writtenOn}`;
     const atLine = comment.points === undefined ? withoutPlace(text) : text;
     const link = place && pane.addNote(place, staffNote(`Comment${about}`, atLine));
-    if (link !== undefined) links.push(html`${link}${points}`);
+    if (link !== undefined) placed.push({line: `${place!.file}:${place!.line}`, link, points});
     else if (place === undefined) notes.push(staffNote(`From your instructor${about}`, text));
     else notes.push(staffNote(`On ${brief(place.file, 200)}:${place.line}${about}`, text));
   }
-  if (links.length === 0) return notes;
-  return html`${notes}<p class="comment"><b>${countOf(links.length, 'comment')} in the code:</b>
+  if (placed.length === 0) return notes;
+  const links = [...Map.groupBy(placed, ({line}) => line).values()]
+    .map(onLine => html`${onLine[0]!.link}${onLine.map(({points}) => points)}`);
+  return html`${notes}<p class="comment"><b>${countOf(placed.length, 'comment')} in the code:</b>
 ${joined(links, ', ')}</p>`;
 }
 

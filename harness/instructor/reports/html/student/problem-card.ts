@@ -7,6 +7,7 @@
  */
 import {readPlaces} from '../../../../report/failure-card';
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
+import {MISSING_FILE} from '../../../../scenario/fault-watch';
 import type {LabGrade, ScenarioGrade, StaffComment} from '../../../model/grade';
 import {hasBrokenFile, notLoaded} from '../../../points/not-loaded';
 import type {OwnMistake} from '../../../points/own-mistakes';
@@ -50,7 +51,8 @@ export function problemCard(mistake: OwnMistake, setting: CardSetting): Content 
   const isOfLoading = hasBrokenFile(told) && told.isRuleOnly !== true;
   const writeBody = isOfLoading ? loadErrorBody : failureBody;
   // The rule of a missing export is the one that the test happened to check.
-  const title = isOfLoading && !isNotCompiling(mistake) ? DOES_NOT_LOAD : mistake.title;
+  const hasOwnRule = isNotCompiling(mistake) || told.rule === MISSING_FILE;
+  const title = isOfLoading && !hasOwnRule ? DOES_NOT_LOAD : mistake.title;
   const isOpen = isFirst || comments.length > 0;
   const hook = reader.isStaff ? html` data-mistake="${mistake.id}"` : NOTHING;
   return html`<details class="card"${hook}${constant(isOpen ? ' open' : '')}><summary><h3><span

@@ -14,7 +14,9 @@ import {describeScope, listCells} from '../../assignment-part';
 import type {AssignmentPart} from '../../assignment-part';
 import {joinLines, wordLine} from '../../formats/line-words';
 import {refusalSentences} from '../../lab-states';
-import {checksumLines, commentPoints, remarksOn, withoutRubric} from '../../remarks';
+import {
+  adjustmentsInWords, checksumLines, commentPoints, remarksOn, withoutRubric,
+} from '../../remarks';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, countOf, html, pointsText, signedText} from '../markup';
 import {factList, folded} from '../page';
@@ -58,10 +60,10 @@ ${attemptsWithoutTab(seen)}${typeErrors(seen)}${seen.digest === '' ? NOTHING : g
 }
 
 /** The labs' tabs tell of step points, caps, adjustments and comments. Refusals are above them. */
-function listRemarks({adjustments: _adjustments, comments: _comments, ...grade}: Grade): string[] {
-  const refusals = refusalSentences(grade);
+function listRemarks({comments: _comments, ...grade}: Grade): string[] {
+  const told = [...refusalSentences(grade), ...adjustmentsInWords(grade)];
   const labs = grade.labs.map(({capped: _capped, stepGains: _gains, ...lab}) => lab);
-  return remarksOn({...grade, labs}).filter(line => !refusals.includes(line));
+  return remarksOn({...grade, labs}).filter(line => !told.includes(line));
 }
 
 /** Staff may write about a lab that has no grade. */
