@@ -5,6 +5,7 @@
  * Read next: commands/course-adjust.ts.
  */
 import type {GradedTexts} from '../../submission/checksum';
+import {WrongUse} from '../../system/wrong-use';
 import type {ActLine, Adjustment} from '../journal/acts';
 import type {Edit} from '../journal/edits';
 import {oneLine} from '../model/plain-text';
@@ -19,6 +20,7 @@ import type {Target} from './changes';
 import {placeComments} from './comment-anchors';
 import {describeDispute, describeMark} from './marking-words';
 import {findOutdatedMark} from './outdated-marks';
+import {findPersonalMarkFault} from './personal-marks';
 import {countingChecksum} from './sheet-students';
 
 export interface AdjustLine extends FoundStudent {
@@ -40,6 +42,8 @@ export function makeAdjustAct(
     if (column === undefined && line.points.points === 0) {
       return addComments(changes, {...owner, kind: 'comment'}, line, readFiles);
     }
+    const fault = findPersonalMarkFault(grades, line.person, column);
+    if (fault !== undefined) throw new WrongUse(`${line.label}, ${column}: ${fault}`);
     const target: Target = {...owner, kind: column === undefined ? 'adjustment' : 'column'};
     return (line.points.replaces ? setColumn : addPoints)(changes, target, line);
   });

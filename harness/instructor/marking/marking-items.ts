@@ -7,7 +7,6 @@ import {findLab} from '../../scenario/labs';
 import {counted} from '../../world/text-layout';
 import {columnPoints, columnsOfClass} from '../model/extras';
 import {settledPoints} from '../model/grade';
-import type {Grade} from '../model/grade';
 import {oneLine} from '../model/plain-text';
 import {worthOf} from '../model/policy';
 import {nameList} from '../people/name-list';
@@ -16,14 +15,12 @@ import {findOpen} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {listClassRows} from '../reports/anonymous-view';
-import type {ClassRows} from '../reports/anonymous-view';
 import {advisingItem} from '../reports/items/advising-item';
 import type {Item, ItemLabs, Subject} from '../reports/items/item';
 import {asRepeated} from '../reports/items/make';
-import {labState} from '../reports/lab-states';
 import {isWaitingSender} from '../reports/senders';
 import {MarkedLab} from './edits/marked-lab';
-import {makeUnmarkedRule} from './edits/unmarked';
+import {makeUnmarkedRule, needsMarks} from './edits/unmarked';
 import {findLackingMembers} from './lacking-entries';
 import {
   describeDispute, describeSides, describeSubject, KIND_WORDS, quoteValue,
@@ -181,16 +178,6 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
     const about = listSubjects(unmarked, labs);
     return {kind: 'unmarked', topic: `"${oneLine(title)}"`, labs, about, text, details} as const;
   });
-}
-
-/**
- * A student with a 0 for missing work has nothing that staff could mark. While a lab hides names, a
- * student without work of her own may be behind one of its uploads, which gets the mark.
- */
-function needsMarks(grade: Grade, lab: number, rows: ClassRows): boolean {
-  if (rows.hidesNames(lab)) return ['graded', 'refused'].includes(labState(grade, lab));
-  const {excused = [], missed = []} = grade;
-  return !excused.includes(lab) && !missed.includes(lab);
 }
 
 /** Each assistant looks for their own group, so each group has its own short list. */

@@ -12,7 +12,8 @@ import type {ClassGrades} from '../points/class-grades';
 import {findLengthFault, findPointsFault} from './changes';
 import type {ComparedSheet} from './compare-sheet';
 import {describeSubject} from './marking-words';
-import {isFormulaError} from './sheet-cells';
+import {findPersonalMarkFault} from './personal-marks';
+import {columnOfCell, isFormulaError} from './sheet-cells';
 import {isCurrentValue} from './sheet-copies';
 import type {ComparedCell} from './sheet-copies';
 import {toEntryAddress} from './sheet-view';
@@ -34,11 +35,11 @@ export function warnOfLostSigns({sheet, changed}: ComparedSheet, grades: ClassGr
 export function refuseWrongCells(
   {sheet, changed}: ComparedSheet, grades: ClassGrades, labMax: number,
 ): void {
-  const wrong = changed.filter(cell => findFault(cell, labMax) !== undefined);
+  const wrong = changed.filter(cell => findFault(cell, grades, labMax) !== undefined);
   if (wrong.length === 0) return;
   const faults = wrong.slice(0, FAULTS_TOLD_MAX).map(cell => `row ${cell.row} (${
     describeSubject(grades, cell.subject)}), column "${cell.column.title}": ${
-    findFault(cell, labMax)}`);
+    findFault(cell, grades, labMax)}`);
   const others = wrong.slice(FAULTS_TOLD_MAX);
   const rows = [...new Set(others.map(({row}) => row))];
   const more = others.length === 0 ? ''
@@ -47,7 +48,9 @@ export function refuseWrongCells(
   throw new WrongUse(`${sheet.file}, ${faults.join('; ')}. Nothing was recorded${more}`);
 }
 
-function findFault(compared: ComparedCell, labMax: number): string | undefined {
+function findFault(
+  compared: ComparedCell, grades: ClassGrades, labMax: number,
+): string | undefined {
   const {subject, cell, value, column} = compared;
   // A value that counts already may be beyond a sheet's limits, such as a sum of adjustments.
   if (value === '' || isCurrentValue(compared)) return undefined;
@@ -55,7 +58,8 @@ function findFault(compared: ComparedCell, labMax: number): string | undefined {
     return 'a mistake takes only a comment, and points go into the students\' rows';
   }
   if (!isTextCell(cell)) {
-    return findPointsFault(toEntryAddress(compared).kind, value, column.pointsMax ?? labMax);
+    return findPersonalMarkFault(grades, subject, columnOfCell(cell)) ??
+      findPointsFault(toEntryAddress(compared).kind, value, column.pointsMax ?? labMax);
   }
   if (isFormulaError(value)) {
     return `the spreadsheet took the text for a formula, and saved ${value}. Type it again, with ` +

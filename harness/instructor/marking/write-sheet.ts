@@ -22,10 +22,11 @@ import {labState} from '../reports/lab-states';
 import {describeMissingFiles} from '../reports/missing-file-words';
 import {KIND_WORDS, quoteSide, quoteValue} from './marking-words';
 import {findOutdatedMark, OUTDATED_WORDS} from './outdated-marks';
+import {offersColumn} from './personal-marks';
 import {formatRowKey, hashCell, subjectToken} from './row-key';
 import type {ShownEntry} from './row-key';
 import {
-  DISPUTE_WORDS, listColumnsOfLab, protectText, TITLES, titleWithMaximum,
+  columnOfCell, DISPUTE_WORDS, listColumnsOfLab, protectText, TITLES, titleWithMaximum,
 } from './sheet-cells';
 import type {OpenColumn} from './sheet-cells';
 import {listSheetMistakes} from './sheet-mistakes';
@@ -68,11 +69,11 @@ const CONTEXT_COLUMNS: readonly ContextColumn[] = [
 
 /** @throws WrongUse */
 export function makeSheet(grades: ClassGrades, plan: SheetPlan): WrittenSheet {
-  const columns = listColumnsOfLab(grades.run.policy, plan.lab);
   const mistakes = makeMistakeRows(grades, plan);
   const titleById = new Map(mistakes.map(({subject, context}) => [subject, context.name]));
   const students = chooseStudents(grades, plan)
     .map(student => makeStudentRow(student, {grades, plan}, titleById));
+  const columns = chooseColumns(grades, plan.lab, students);
   const rows = [...mistakes, ...students].map(row => fillRow(row, {grades, plan, columns}));
   const shown = CONTEXT_COLUMNS.filter(column => column === 'id' || column === 'name' ||
     rows.some(({context}) => context[column] !== undefined));
@@ -88,6 +89,16 @@ export function makeSheet(grades: ClassGrades, plan: SheetPlan): WrittenSheet {
     mistakeCount: mistakes.length,
     studentCount: students.length,
   };
+}
+
+function chooseColumns(
+  grades: ClassGrades, lab: number, students: readonly SheetRow[],
+): readonly OpenColumn[] {
+  return listColumnsOfLab(grades.run.policy, lab).filter(({cell}) => {
+    const column = columnOfCell(cell);
+    return column === undefined || students.length === 0 ||
+      students.some(({subject}) => offersColumn(grades, subject, column));
+  });
 }
 
 function formatCsv(lines: readonly (readonly Cell[])[], {separator}: SheetPlan): string {

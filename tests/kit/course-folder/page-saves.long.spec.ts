@@ -116,7 +116,6 @@ describe('a save on a page', () => {
       [makeEdit(ada, {kind: 'column', name: 'oral'}, '1'), 'no such column'],
       [makeEdit(ada, onLine(4), 'x'), 'the file has 3 lines'],
       [makeEdit(ada, onLine(1, '../course.json'), 'x'), 'no such file'],
-      [makeEdit(ada, COMMENT, 'a\tb'), 'a tab'],
       [makeEdit(ada, COMMENT, 'a\u001b[0mb'), 'control character'],
       [makeEdit(ada, onLine(1), 'x'.repeat(9_999)), 'the limit is 10000'],
       [makeEdit(page.open('Dan'), onLine(1), 'x'), 'nothing was graded'],

@@ -182,6 +182,7 @@ describe('a comment', () => {
   });
 
   it('follows an anonymous submission to its student, with the marks', async () => {
+    trial.edit({columns: {review: {points: 5, title: 'Code review', lab: 1}}});
     for (const [name, points] of [['aa', 3], ['bb', 4], ['cc', 5]] as const) {
       trial.handIn(`hidden/anon_${name}`, points);
     }

@@ -1,11 +1,17 @@
 /** Marking in two tabs of one browser: each shows what is saved, and saves what it shows. */
 import {expect} from 'chai';
-import type {Page} from 'playwright-core';
+import fs from 'node:fs';
+import type {Locator, Page} from 'playwright-core';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
 import {fileNamesOf} from '../../../harness/instructor/reports/html/file-names';
+import {violationsOf} from '../grade/reports/html/browser';
+import {textOf} from '../grade/reports/html/made-pages';
 import {click, entry, refresh, sees, useTabs} from './marking-tabs';
+import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
-import {ADJUSTMENT, COMMENT, TrialPage} from './trial-page';
-import {BREAKS, gradeOfStudent, makeGradedTrial} from './trial-sheet';
+import {ADJUSTMENT, COMMENT, onLine, REVIEW_MARK, TrialPage} from './trial-page';
+import {BREAKS, gradeOfStudent, makeGradedTrial, REVIEW, TrialSheet} from './trial-sheet';
 
 const LINE_COMMENT = 'Comment on log.ts:2';
 
@@ -152,5 +158,183 @@ describe('marking in two tabs', () => {
       .to.deep.equal(['← Cleo Ash (s102)', 'Eve Stone (s104) →']);
     await tab.locator('a.neighbour').last().click();
     await sees(tab.locator('#lab-1 h2'), 'Eve');
+  });
+});
+
+describe('a key on the marking page, with a colleague in another tab,', () => {
+  const ITEM = {value: 'Sorts', points: '-1'};
+  const MIDTERM = {kind: 'column', name: 'midterm'} as const;
+  const ADA = 'submissions/s100.html';
+  let trial: TrialCourse;
+  let saved: TrialPage;
+
+  const bar = (tab: Page): Locator => tab.locator('.toolbar');
+  const box = (tab: Page): Locator => entry(tab, 'Rubric').getByRole('checkbox');
+  const question = (tab: Page): Locator => tab.locator('.question:focus');
+  const countUses = (): number => saved.open('Ada').entries.filter(({item}) => item).length;
+
+  async function catchUp(tab: Page, isTicked: boolean): Promise<void> {
+    await refresh(tab);
+    await entry(tab, 'Rubric').getByRole('checkbox', {checked: isTicked}).waitFor();
+  }
+
+  function pullTick(): void {
+    const {folder} = trial;
+    const own = new CourseJournal(trial.open()).file;
+    trial.folder = trial.at('clone');
+    fs.cpSync(folder, trial.folder, {recursive: true});
+    saved.tick('Ada', ITEM.value);
+    fs.copyFileSync(new CourseJournal(trial.open()).file, own);
+    trial.folder = folder;
+  }
+
+  const open = useTabs(async () => {
+    const columns = {midterm: {points: 20}, review: {points: 5, title: 'Code review', lab: 1}};
+    trial = await makeGradedTrial({columns});
+    await trial.confirmMissing();
+    saved = new TrialPage(trial);
+    saved.add('Ben', COMMENT, ITEM);
+    return trial;
+  });
+
+  afterEach(() => {
+    if (countUses() > 0) saved.tick('Ada', ITEM.value);
+  });
+
+  const ways = {
+    'a key': (tab: Page) => tab.keyboard.press('1'),
+    'a click': (tab: Page) => box(tab).click(),
+  };
+  for (const [way, toggle] of Object.entries(ways)) {
+    it(`asks before ${way} removes a tick that has arrived, and says what it did`, async () => {
+      const [mine, theirs] = [await open(ADA), await open(ADA)];
+      await toggle(theirs);
+      await sees(bar(theirs), 'Gave “-1 · Sorts”.');
+      await catchUp(mine, true);
+      await toggle(mine);
+      await sees(question(mine), '“-1 · Sorts” was given while this page was open.');
+      await mine.keyboard.press('Enter');
+      await click(question(mine), 'Keep it');
+      expect([countUses(), await box(mine).isChecked()]).to.deep.equal([1, true]);
+      await toggle(mine);
+      await sees(bar(mine), 'Took away “-1 · Sorts”.');
+      expect(countUses()).to.equal(0);
+
+      await catchUp(theirs, false);
+      await toggle(theirs);
+      await sees(question(theirs), 'was taken away while this page was open.');
+      expect(countUses()).to.equal(0);
+      await click(question(theirs), 'Give it again');
+      await sees(bar(theirs), 'Gave');
+      expect(countUses()).to.equal(1);
+    });
+  }
+
+  it('asks about a tick from another clone, also after a save of its own', async () => {
+    const mine = await open(ADA);
+    await mine.keyboard.type('a0\nLooked');
+    pullTick();
+    await mine.keyboard.press('Enter');
+    await catchUp(mine, true);
+    await mine.keyboard.type('1');
+    await question(mine).waitFor();
+    expect(await violationsOf(mine)).to.deep.equal([]);
+    await click(mine, 'Next unmarked');
+    await question(mine).waitFor();
+    await mine.keyboard.press('Escape');
+    await mine.keyboard.press('n');
+    await mine.waitForURL(/s101/);
+    expect(countUses()).to.equal(1);
+  });
+
+  it('asks about a line that a colleague has added, and not about the marker\'s own', async () => {
+    const mine = await open(ADA);
+    await mine.locator('.code .lines > li').nth(1).click({position: {x: 200, y: 8}});
+    await click(mine, '-1 · Sorts');
+    await mine.keyboard.press('Control+Enter');
+    await catchUp(mine, true);
+    await mine.keyboard.press('1');
+    await sees(bar(mine), 'Took away');
+    await mine.keyboard.press('1');
+    await sees(bar(mine), 'Gave');
+    saved.add('Ada', onLine(3), ITEM);
+    await refresh(mine);
+    await entry(mine, 'Comment on log.ts:3').waitFor();
+    await mine.keyboard.press('1');
+    await sees(question(mine), 'was put on log.ts:3');
+    expect(countUses()).to.equal(2);
+    await click(question(mine), 'Take it away');
+    await sees(bar(mine), 'Took away');
+    expect(countUses()).to.equal(0);
+  });
+
+  it('opens the lab\'s own column with m, and leaves the midterm alone', async () => {
+    saved.set('Cleo', MIDTERM, '17.5');
+    const mine = await open('submissions/s102.html');
+    await mine.keyboard.type('m4\n');
+    await sees(bar(mine), 'Saved.');
+    expect([MIDTERM, REVIEW_MARK].map(at => saved.read('Cleo', at))).to.deep.equal(['17.5', '4']);
+    saved.set('Cleo', REVIEW_MARK, '');
+  });
+
+  it('counts nobody as unmarked who has a 0 for missing work', async () => {
+    const mine = await open('lab-1.html');
+    expect(await bar(mine).innerText()).to.include('3 of 5 left');
+  });
+
+  const rivals = {
+    'the other tab': async () => {
+      const theirs = await open(ADA);
+      await theirs.keyboard.type('m3\n');
+      await sees(bar(theirs), 'Saved.');
+    },
+    'a sheet': async () => (await TrialSheet.write(trial)).set('s100', {[REVIEW]: '3'}).give(),
+    'a command': () =>
+      printedBy(() => adjustPoints(trial.open(), {student: 's100', part: 'review', points: '3'})),
+  };
+  for (const [rival, saveThree] of Object.entries(rivals)) {
+    it(`gives the question the focus after a clash with ${rival}`, async () => {
+      saved.set('Ada', REVIEW_MARK, '');
+      const mine = await open(ADA);
+      await mine.keyboard.press('m');
+      await saveThree();
+      await mine.keyboard.type('2.5\n');
+      await entry(mine, 'Code review').getByRole('alert').waitFor();
+      expect(await question(mine).count()).to.equal(1);
+      await mine.keyboard.press('1');
+      await sees(bar(mine), 'Gave');
+      await click(mine, 'Next unmarked');
+      await question(mine).waitFor();
+      expect(await question(mine).locator('dd').allTextContents()).to.deep.equal(['3', '2.5']);
+      await mine.keyboard.type('m2\n');
+      await sees(question(mine), 'Yours');
+      await click(question(mine), 'Save mine');
+      await sees(bar(mine), 'Saved.');
+      expect(saved.read('Ada', REVIEW_MARK)).to.equal('2');
+      expect(countUses()).to.be.above(0);
+    });
+  }
+
+  it('takes pasted code with tabs, and shows two answers one below the other', async () => {
+    const path = `mistakes/${fileNamesOf(['1=only-a-conflict-cuts'])[0]}.code.html`;
+    const [mine, theirs] = [await open(path), await open(path)];
+    const texts = ['See Figure 2.', '\tif (a) {\n\t\tb();'];
+    for (const tab of [mine, theirs]) await tab.keyboard.press('e');
+    for (const [position, tab] of [mine, theirs].entries()) {
+      await tab.keyboard.insertText(texts[position]!);
+      await tab.keyboard.press('Control+Enter');
+      await bar(tab).getByText(/Saved\.|Not saved/).waitFor();
+    }
+    expect(saved.open('mistake').entries.map(({value}) => value))
+      .to.deep.equal(['See Figure 2.', 'if (a) {\n    b();']);
+    await refresh(mine);
+    await sees(mine, 'b();');
+    const boxes = await mine.locator('#answer .entry').all();
+    const [first, second] = await Promise.all(boxes.map(answer => answer.boundingBox()));
+    expect([second!.x, second!.width]).to.deep.equal([first!.x, first!.width]);
+    trial.reports = ['html'];
+    await saved.writeReports();
+    expect(textOf(trial.read(`results/report/${path}`)))
+      .to.include('See Figure 2.').and.include('b();');
   });
 });

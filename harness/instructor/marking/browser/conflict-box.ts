@@ -27,7 +27,7 @@ export function conflictBox(conflict: Conflict, choices: ConflictChoices): HTMLE
   }
   const current = conflict.cause === 'item' ? 'In the rubric' : 'Saved now';
   const values = [...describe(current, theirs), ...describe('Yours', mine)];
-  return textTag('div', {className: 'question', role: 'alert'},
+  return textTag('div', {className: 'question', role: 'alert', tabIndex: -1},
     textTag('p', {}, text), textTag('dl', {className: 'facts'}, ...values), makeRow(...buttons));
 }
 

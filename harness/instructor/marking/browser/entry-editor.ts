@@ -113,6 +113,11 @@ export class EntryEditor implements Unsaved {
     this.element.scrollIntoView({block: 'nearest'});
   }
 
+  showUnsaved(): void {
+    this.open();
+    this.question?.focus();
+  }
+
   closeIfUntouched(): void {
     if (this.isUnsaved) return;
     this.isOpen = false;
@@ -282,7 +287,7 @@ export class EntryEditor implements Unsaved {
     if (await this.save()) return;
     this.isOpen = true;
     this.draw();
-    if (document.activeElement === waitingAt) this.setting.fields.value.focus();
+    if (document.activeElement === waitingAt) (this.question ?? this.setting.fields.value).focus();
   }
 
   private discard(): void {

@@ -14,7 +14,7 @@ export function addMistakeAnswers(session: Session): readonly (() => void)[] {
   return [...document.querySelectorAll<HTMLElement>('[data-mistake]')].flatMap(hook => {
     const mistake = session.lab.mistakes.find(({key}) => key === hook.dataset['mistake']);
     if (mistake === undefined) return [];
-    const parent = textTag('div', {className: 'answers'});
+    const parent = textTag('div', {className: 'mistake-answers'});
     if (hook instanceof HTMLDetailsElement) {
       // A card may also show the answer to a related mistake, which is edited on that one's page.
       const notes = [...hook.querySelectorAll(':scope > .comment')];

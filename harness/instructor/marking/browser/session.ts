@@ -18,7 +18,8 @@ export interface Unsaved {
   readonly draftId: string | undefined;
   /** Returns true if nothing is left to save. */
   save(): Promise<boolean>;
-  open(): void;
+  /** Shows why it could not be saved. */
+  showUnsaved(): void;
 }
 
 /** 'marks' follows a change of the course, 'sending' begins a save, and 'status' is other news. */
@@ -35,6 +36,7 @@ export class Session {
   /** The submission that the page was drawn from. Only a student's page has one. */
   checksum = '';
   private readonly events = new EventTarget();
+  private readonly saveListeners: ((edit: Edit) => void)[] = [];
   private version = 0;
   /** Counts the warnings about the page's student. A mistake's notes only tell its reach. */
   private noteCount = 0;
@@ -76,14 +78,19 @@ export class Session {
     this.on('marks', draw);
   }
 
+  /** The listener gets each edit of the page's student, once `marks` has its result. */
+  followSaves(listener: (edit: Edit) => void): void {
+    this.saveListeners.push(listener);
+  }
+
   announce(news: string): void {
     this.news = news;
     this.events.dispatchEvent(new Event('status'));
   }
 
   /** Returns the text that it announces. */
-  announceAnswer(answer: EditAnswer | undefined): string {
-    if (answer?.outcome === 'saved') this.announce(['Saved.', ...answer.notes].join(' '));
+  announceAnswer(answer: EditAnswer | undefined, success = 'Saved.'): string {
+    if (answer?.outcome === 'saved') this.announce([success, ...answer.notes].join(' '));
     else this.announce(`Not saved. ${answer?.text ?? ''}`);
     return this.news;
   }
@@ -95,7 +102,10 @@ export class Session {
     if (answer === undefined) return undefined;
     if (answer.outcome !== 'refused' && answer.marks.key === this.marks?.key) {
       this.marks = answer.marks;
-      if (answer.outcome === 'saved') this.noteCount += answer.notes.length;
+      if (answer.outcome === 'saved') {
+        this.noteCount += answer.notes.length;
+        for (const listener of this.saveListeners) listener(edit);
+      }
     }
     this.shown = '';
     void this.refresh();
@@ -120,7 +130,7 @@ export class Session {
   private async saveAll(): Promise<boolean> {
     for (const editor of this.editors) {
       if (await editor.save()) continue;
-      editor.open();
+      editor.showUnsaved();
       return false;
     }
     return true;

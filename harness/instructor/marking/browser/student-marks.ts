@@ -38,7 +38,7 @@ export class StudentMarks {
     session.follow(() => this.drawLinks());
   }
 
-  /** Opens the first column, or else the adjustment. */
+  /** Opens the first column, which is the lab's own if it has one, or else the adjustment. */
   openMark(): void {
     this.editors.open(this.listEntries()[0]!.address);
   }

@@ -14,10 +14,9 @@ export function addToolbar(session: Session, shortcuts: readonly Shortcut[]): vo
   const news = textTag('span', {className: 'state', role: 'status'});
   const trouble = textTag('p', {className: 'trouble', role: 'alert'});
   const draw = (): void => {
-    const {lab: {lab}, hasUnsaved} = session;
-    const isStale = hasUnsaved && !session.news.startsWith('Not saved');
+    const {lab} = session.lab;
     setText(count, `Lab ${lab}: ${countLeftInWords(session)}`);
-    setText(news, isStale ? 'This page has unsaved text.' : session.news);
+    setText(news, describeState(session));
     setText(trouble, session.trouble);
   };
   draw();
@@ -25,6 +24,13 @@ export function addToolbar(session: Session, shortcuts: readonly Shortcut[]): vo
   const buttons = shortcuts.filter(({label}) => label !== undefined).map(shortcutButton);
   const choices = [sectionChoice(session), unsavedButton(session)];
   placeBar(trouble, makeRow(count, ...choices, news, ...buttons));
+}
+
+/** "Saved." would seem to cover the unsaved text too. The news of a tick names its item. */
+function describeState({news, hasUnsaved}: Session): string {
+  if (!hasUnsaved || news.startsWith('Not saved')) return news;
+  const warning = 'This page has unsaved text.';
+  return /^(?:Gave|Took away) /.test(news) ? `${news} ${warning}` : warning;
 }
 
 /** Takes the toolbar's place if the command does not answer while the page loads. */

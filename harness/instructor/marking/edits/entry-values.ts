@@ -22,9 +22,10 @@ export function isSameValue(first: EntryValue, second: EntryValue): boolean {
     .every(name => (first[name] ?? '').trimEnd() === (second[name] ?? '').trimEnd());
 }
 
-/** Removes the differences that nobody can see. */
+/** Removes the differences that nobody can see. A sheet cannot hold a tab. */
 export function normalizeText(typed: string): string {
-  return typed.replace(/\r\n?/g, '\n').normalize('NFC').replace(/[^\S\n]/g, ' ')
+  return typed.replace(/\r\n?/g, '\n').normalize('NFC')
+    .replaceAll('\t', '  ').replace(/[^\S\n]/g, ' ')
     .split('\n').map(line => line.trimEnd()).join('\n').trimEnd();
 }
 

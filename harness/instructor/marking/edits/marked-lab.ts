@@ -60,6 +60,7 @@ export class MarkedLab {
   readonly grades: ClassGrades;
   readonly lab: number;
   readonly pointsMax: number;
+  /** The lab's own columns come first. */
   readonly columns: readonly MarkedColumn[];
   readonly students = computedOnce(() => this.listStudents());
   readonly pagesByGrade = computedOnce(() => {
@@ -78,7 +79,7 @@ export class MarkedLab {
       const name = columnOfCell(cell);
       if (name === undefined) return [];
       return {name, title: oneLine(title), pointsMax: pointsMax!, isShared: lab === undefined};
-    });
+    }).sort((a, b) => Number(a.isShared) - Number(b.isShared));
   }
 
   find(key: SubjectKey): Owner | undefined {

@@ -7,6 +7,7 @@ import {earnedPoints} from '../../model/grade';
 import type {Address, Entry as StoredEntry, Side} from '../../points/entries';
 import {findSlot} from '../../points/entries';
 import {readTyped, withoutEscapes} from '../../points/typed-text';
+import {offersColumn} from '../personal-marks';
 import {takesComments, withSign} from './entry-values';
 import type {MarkedLab, Owner} from './marked-lab';
 import {RUBRIC_KEY} from './protocol';
@@ -35,7 +36,9 @@ export function listFields(marked: MarkedLab, owner: Owner): readonly Field[] {
     .filter(stored => isCommentOfLab(stored, marked))
     .map(stored => ({marked, owner, stored, address: findAddress(stored)}));
   if (owner.student === undefined) return comments;
-  const columns = marked.columns.map(({name}) => findField(marked, owner, {kind: 'column', name}));
+  const columns = marked.columns
+    .filter(({name}) => offersColumn(marked.grades, owner.subject, name))
+    .map(({name}) => findField(marked, owner, {kind: 'column', name}));
   return [...columns, findField(marked, owner, {kind: 'adjustment'}), ...comments];
 }
 

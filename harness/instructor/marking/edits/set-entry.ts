@@ -2,7 +2,8 @@
  * Checks a value that a marker has typed, and makes the changes that record it.
  *
  * Promises: a text is stored so that it reads back as typed, or it is refused. Only what nobody
- * can see is changed: blanks at the end of a line, and the kind of a space or of an accent.
+ * can see is changed: blanks at the end of a line, and the kind of a space or of an accent. A tab
+ * becomes two spaces.
  * Read next: save-edit.ts; changes.ts, which has the checks.
  */
 import {WrongUse} from '../../../system/wrong-use';
@@ -13,6 +14,7 @@ import {readTyped, writeTyped} from '../../points/typed-text';
 import {findLengthFault, findPointsFault} from '../changes';
 import type {Changes} from '../changes';
 import {lookUpLine} from '../comment-anchors';
+import {findPersonalMarkFault} from '../personal-marks';
 import {readNumber} from '../sheet-cells';
 import {isSameValue, normalizeText, takesComments, withSign} from './entry-values';
 import {listSides, locate, readEntry, readValue} from './page-entries';
@@ -109,6 +111,7 @@ function findPlace({marked: {readFiles}, owner, address, stored}: Field): Place 
 function tidyMark(field: Field, typed: EntryValue): EntryValue {
   const value = tidyPoints(field, typed.value);
   if (value === '') return {value};
+  refuse(findPersonalMarkFault(field.marked.grades, field.owner.subject, locate(field).column));
   const stored = readValue(field).reason ?? '';
   return {value, reason: typed.reason === undefined ? stored : tidyPlain(field, typed.reason)};
 }
@@ -123,17 +126,17 @@ function tidyPoints(field: Field, typed: string): string {
   return points;
 }
 
-/** Only a student's comment has a notation for a leading space. */
+/** Only a student's comment has a notation for a leading space. Pasted code may begin with tabs. */
 function tidyPlain(field: Field, typed: string): string {
-  const text = tidyText(field, typed);
+  const text = tidyText(field, typed.replace(/^\t+/, ''));
   if (text !== text.trimStart()) refuse('this text cannot begin with a space or an empty line');
   return text;
 }
 
 function tidyText(field: Field, typed: string): string {
   refuse(findLengthFault(typed));
-  if (/\t[^\S\n]*\S/.test(typed)) refuse('a sheet cannot hold a tab, so replace it with spaces');
   const text = normalizeText(typed);
+  refuse(findLengthFault(text));
   if (cleanStaffText(text) !== text.trimStart()) {
     refuse('the text has an invisible control character, so type it again without pasting');
   }
