@@ -263,13 +263,14 @@ export async function courseExtendCommand(
 /** @throws WrongUse */
 export function extendDueDate(course: CourseFolder, request: ExtendRequest): void {
   const change = new CourseChange(course);
-  const {people, acts} = change.journal.currentGrades();
+  const {people, acts, run} = change.journal.currentGrades();
   const {number: lab} = wholeLab(request.lab, 'extend');
   const members = findAllInClass(people, request.student, lab);
   const labels = members.map(({label}) => label);
-  const dates = dueDatesIn(course.policy, lab);
+  const dates = dueDatesIn(run.policy, lab);
   if (dates.length === 0) {
-    throw new WrongUse(`lab ${lab} has no due date: set labs.${lab}.due in course.json first`);
+    throw new WrongUse(`lab ${lab} has no due date: set labs.${lab}.due in course.json first` +
+      (course.settings.moodle ? `, or fetch Moodle's with: course grade ${lab}` : ''));
   }
   const extension = extensionFrom(request.time, course.policy);
   const {due} = extension;

@@ -33,7 +33,6 @@ export async function withFetchedDownload(
   const labs = labsAsked(labNamesIn(request.labs));
   const site = connect(course.settings.moodle.course, token);
   progress.show('Fetching from Moodle');
-  // A student may hand in after Moodle has answered for her, while the fetch goes on.
   const startedAt = new Date().toISOString();
   const assignment = await findAssignment(site, course, labs);
   return withScratchFolder(async scratch => {

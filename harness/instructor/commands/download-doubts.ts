@@ -6,6 +6,7 @@
  */
 import {findMark} from '../journal/hand-in-times';
 import type {Member} from '../journal/journal';
+import {worksheetIn} from '../journal/worksheets';
 import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
@@ -126,18 +127,22 @@ function allLate(lab: Lab, {arrivals, people, run}: Download): string | undefine
     return dueDates.every(due => submittedMs > lastMomentMs(due, policy));
   };
   if (!arrivals.every(isLate)) return undefined;
+  const orTimes =
+    worksheetIn(act)?.fetched ? '' : `, or give the times with ${listOptions(arrivals)}`;
   return `Everybody would be late for lab ${lab.number}, due ${momentInWords(dueDates[0]!)}. ` +
-    `Check that date, or give the times with ${listOptions(arrivals)}.`;
+    `Check that date${orTimes}.`;
 }
 
-function strangers({arrivals, people}: Download): readonly string[] {
+function strangers({arrivals, people, run}: Download): readonly string[] {
   if (arrivals.length < 2) return [];
   const {listed, anonymity} = people();
   const fits = ({submission, owners}: Arrival): boolean =>
     anonymity.hasHidden(submission.name) || owners().some(owner => listed.has(owner));
   if (listed.size === 0 || arrivals.some(fits)) return [];
+  const advice = worksheetIn(run.act)?.fetched === undefined
+    ? `${listOptions(arrivals)} can say who is who` : 'It needs the e-mails that Moodle has';
   return [`Nobody in this download is in students.csv (it begins with ${
-    arrivals[0]!.submission.name}). ${listOptions(arrivals)} can say who is who.`];
+    arrivals[0]!.submission.name}). ${advice}.`];
 }
 
 function listOptions(arrivals: readonly Arrival[]): string {

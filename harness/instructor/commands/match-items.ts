@@ -76,7 +76,7 @@ function listOwners({owners}: TeamPart): string {
   return owners.map(owner => studentLabel(owner, [])).join(', ');
 }
 
-function withRemedy(how: MatchKind, {people}: ClassGrades): string {
-  const options = listOwnerOptions(people);
+function withRemedy(how: MatchKind, grades: ClassGrades): string {
+  const options = listOwnerOptions(grades);
   return `${OPENINGS[how]} (to confirm or correct them, grade again with ${options})`;
 }

@@ -1,5 +1,5 @@
 /**
- * Lists the doubts that Moodle's grading worksheets leave about dates, drafts and groups.
+ * Lists the doubts that fetches and Moodle's worksheets leave about dates, drafts and groups.
  *
  * Promises: pure. They come from the journal, so they stand until their cause is gone or staff
  * confirm them.
@@ -21,6 +21,7 @@ import {UNNUMBERED} from '../reports/formats/feedback-zip';
 import type {Item} from '../reports/items/item';
 import type {ItemKind} from '../reports/items/kinds';
 import {asHarmless, listingItem, offerConfirmation, withTeam} from '../reports/items/make';
+import {findDateQuestion} from './fetch-items';
 
 /** A grade in the lab, with the worksheet's row of one of its students. */
 interface GradedRow {
@@ -44,7 +45,9 @@ const MINUTE_MS = 60_000;
 export function findMoodleItems(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
     const newest = listWorksheets(grades.acts, lab).at(-1);
-    return newest === undefined ? [] : new WorksheetCheck(grades, lab, newest).findItems();
+    if (newest === undefined) return [];
+    const check = new WorksheetCheck(grades, lab, newest);
+    return [...findDateQuestion(grades, lab), ...check.findItems()];
   });
 }
 
@@ -90,16 +93,25 @@ class WorksheetCheck {
   }
 
   private findOtherDate(): readonly Item[] {
-    const [commonest, ...others] = this.newest.commonestDates;
+    const [commonest, ...others] = this.listClassDates();
     if (commonest === undefined || others.length > 0) return [];
     const own = dueDatesIn(this.grades.run.policy, this.lab);
     if (own.length === 0 || own.some(date => isSameMinute(date, commonest))) return [];
+    const forWhom = this.newest.fetched === undefined ? ' for most students' : '';
     return this.confirmable({
-      text: `In Moodle, lab ${this.lab} is due ${momentInWords(commonest)} for most students, ` +
+      text: `In Moodle, lab ${this.lab} is due ${momentInWords(commonest)}${forWhom}, ` +
         `but the course's date counts: ${momentInWords(own[0]!)}`,
       remedy: this.adviseOnMoodle(),
       kind: 'due-date-differs', labs: [this.lab], about: [],
     }, {kind: 'moodle', facts: ['other date', commonest, own]});
+  }
+
+  /** The assignment's date includes the login's own override, so it needs a student who has it. */
+  private listClassDates(): readonly string[] {
+    const {fetched, entries, commonestDates} = this.newest;
+    if (fetched === undefined) return commonestDates;
+    const {dueAt} = fetched;
+    return dueAt !== null && entries.some(entry => entry.fetched!.dueAt === dueAt) ? [dueAt] : [];
   }
 
   private findUnread(): readonly Item[] {

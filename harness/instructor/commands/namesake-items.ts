@@ -140,7 +140,7 @@ function askForOwners(unclear: readonly Grade[], grades: ClassGrades): readonly 
     return {submission, ...!isListed && {name: submission}, labs: listOwnLabs(own, grades)};
   });
   const cause = 'Several students may have these names, and their submissions are counted apart';
-  const worksheet = hasMoodleDownload(people) ? `${GIVE_WORKSHEET}, or else ` : '';
+  const worksheet = hasMoodleDownload(grades) ? `${GIVE_WORKSHEET}, or else ` : '';
   const text = `${cause}: ${nameList(subjects.map(({submission}) => submission))}. ` +
     `${canConfirm(grades) ? 'Repeat course grade' : 'Grade again'}, and give ` +
     `${worksheet}a roster (--roster) with a line for each of these submissions: file,id,email` +

@@ -49,7 +49,9 @@ function findInLab(classGrades: ClassGrades, lab: number): readonly Item[] {
     peopleOf(grade).some(person => confirmed.includes(person));
   const zeros = grades
     .filter(grade => grade.missed?.includes(lab) && !grade.withdrawn?.includes(lab))
-    .filter(grade => listEntries(grade).some(saysReopened) && !isZeroConfirmed(grade))
+    // A fetch brings the earlier attempts itself.
+    .filter(grade => listEntries(grade).some(entry => !entry.fetched && saysReopened(entry)))
+    .filter(grade => !isZeroConfirmed(grade))
     .map(({submission}) => ({submission, labs: [lab]}));
   return asRepeated([
     ...listingItem(what, newer, 'not-graded', remedy)

@@ -90,7 +90,7 @@ function findLateByFiles(grades: ClassGrades): readonly Item[] {
     .filter(own => findOpen(identify(own), grades) !== undefined);
   return [...Map.groupBy(open.flat(), ({lab}) => lab)].flatMap(([lab, own]) => {
     const subjects = own.map(({subject}) => subject);
-    const setting = {isOfMoodle: hasMoodleDownload(grades.people), isInCourse: canConfirm(grades)};
+    const setting = {isOfMoodle: hasMoodleDownload(grades), isInCourse: canConfirm(grades)};
     const named = listShown(subjects).map(submission => ({submission, late: [own[0]!.lost]}));
     const text = `${notesOnLost(named, setting).join(' ')} in lab ${lab}`;
     const details = [`In lab ${lab}, these are late by the times of files alone`];

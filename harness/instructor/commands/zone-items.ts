@@ -19,6 +19,7 @@ import {lateRuleFrom} from '../model/late-rule';
 import {dueDatesIn} from '../model/policy';
 import type {Policy} from '../model/policy';
 import {isClearZoneName, suggestZone} from '../model/zone-names';
+import {FETCHED_SOURCE, listWorksheetActs, worksheetIn} from '../journal/worksheets';
 import {hasMoodleName} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {ALL_LABS, joinLabs} from '../reports/items/item';
@@ -54,9 +55,15 @@ function findShiftedTimes(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
     const ofLab = runs.filter(({labs}) => labs.includes(lab));
     if (ofLab.every(({policy}) => policy.timeZone === timeZone)) return [];
+    // A fetch has exact times, whatever the course's zone was.
+    const fetched = new Set(listWorksheetActs(grades.acts, lab)
+      .filter(act => act.type === 'grade' && act.source === FETCHED_SOURCE)
+      .flatMap(act => worksheetIn(act)!.entries)
+      .flatMap(entry => entry.fetched?.attempts.map(({at}) => at) ?? entry.submittedAt ?? []));
     const subjects = grades.grades.flatMap(grade => {
       const {submission} = grade;
-      const times = listShiftedTimes(grade, lab, {grades, runs: ofLab});
+      const times = listShiftedTimes(grade, lab, {grades, runs: ofLab})
+        .filter(time => !fetched.has(time));
       if (times.length === 0) return [];
       // This is the time as staff wrote it, so they can give it again without their roster.
       const detail = times.map(time => time.slice(0, 16).replace('T', ' ')).join(' and ');

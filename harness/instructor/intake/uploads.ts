@@ -45,6 +45,11 @@ export function openLooseUploads(uploads: readonly Upload[]): readonly OpenedTre
     ({tree: isFolder(upload) ? new Folder(upload.path) : new SingleFiles([upload]), archive: ''}));
 }
 
+/** @throws Refused if the folder cannot be read. */
+export function isEmptyFolder(upload: Upload): boolean {
+  return isFolder(upload) && entriesOf(upload.path).length === 0;
+}
+
 function isFolder(upload: Upload): boolean {
   return fs.lstatSync(upload.path, {throwIfNoEntry: false})?.isDirectory() === true;
 }

@@ -12,6 +12,14 @@ import type {Policy} from './policy';
 
 export type DueRules = Pick<Policy, 'timeZone'>;
 
+/** A student has this date if an override in Moodle has removed hers. */
+export const NEVER_DUE = '9999-01-01T00:00:00Z';
+
+export const DATE_ORIGINS = {
+  'extension': 'an extension', 'tutor group': 'the date of a tutor group',
+  'override': 'an override in Moodle',
+} as const;
+
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 

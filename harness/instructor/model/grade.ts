@@ -235,8 +235,9 @@ export interface OwnDueDate {
   readonly lab: number;
   /** ISO 8601. */
   readonly dueAt: string;
-  readonly because: 'extension' | 'tutor group';
-  /** True if the extension is from Moodle's worksheet, and later than any other. */
+  /** An override is a date in Moodle that is earlier than her usual one, or is `NEVER_DUE`. */
+  readonly because: 'extension' | 'tutor group' | 'override';
+  /** True if the date is from Moodle, and no other extension is later. */
   readonly isFromMoodle?: true;
 }
 

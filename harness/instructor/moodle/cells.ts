@@ -1,8 +1,8 @@
 /**
  * Finds each participant's grade in the course, and the points and the page that she should have.
  *
- * Promises: students are matched, and cells decided, as for Moodle's worksheet. A grade that is
- * held back or still in doubt has no cell.
+ * Promises: a student is found by her number in Moodle, if a fetch has recorded it. Otherwise she
+ * is matched as in a worksheet. A grade that is held back or still in doubt has no cell.
  * Read next: upload.ts; reports/formats/match-students.ts; reports/formats/cells.ts.
  */
 import {listWorksheets} from '../journal/worksheets';
@@ -10,16 +10,15 @@ import type {WorksheetEntry} from '../journal/worksheets';
 import type {Grade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {findMoodleEntries} from '../points/moodle-dates';
+import {ClassRows} from '../reports/anonymous-view';
 import {decideCell} from '../reports/formats/cells';
-import {readGradebook} from '../reports/formats/gradebook-table';
 import {matchStudents, surePoints} from '../reports/formats/match-students';
-import {listCandidates} from '../reports/formats/moodle';
-import {moodleRows, rowsOfDownload, WORKSHEET} from '../reports/formats/moodle-rows';
-import {isWaitingSender} from '../reports/senders';
+import {rowsOfDownload} from '../reports/formats/moodle-rows';
+import {isUnmatched, isWaitingSender} from '../reports/senders';
 import type {Assignment} from './assignment';
 import {hasWork, readDueSeconds} from './participants';
 import type {Participant} from './participants';
-import {writeWorksheet} from './worksheet';
+import {listStudents} from './record';
 
 export interface Cell {
   readonly participant: Participant;
@@ -46,9 +45,12 @@ const OWN_MARK = {exported: 'own mark', mayHaveNewerMark: false} as const;
 export function findCells(
   participants: readonly Participant[], {grades}: ClassGrades, lab: number,
 ): Cells {
-  const table = readGradebook(writeWorksheet(participants), WORKSHEET);
-  const rows = moodleRows(table);
-  const candidates = listCandidates(grades, table, {lab});
+  const students = listStudents(participants);
+  const rows = participants.map(({name, number, group}, row) => ({
+    row, shown: name, student: students[row]!, number: String(number), group: group?.name ?? '',
+  }));
+  const classRows = new ClassRows(grades);
+  const candidates = grades.filter(grade => !isUnmatched(grade) || classRows.hasRow(grade, lab));
   const matched = matchStudents(candidates, rows, name => rowsOfDownload(rows, name));
   const cells = participants.flatMap((participant, row) => {
     const grade = matched.grades.get(row);
@@ -73,14 +75,15 @@ export function makeNewsSearch(
   assignment: Assignment, grades: ClassGrades, lab: number,
 ): (cell: Cell) => Promise<string | undefined> {
   const entries = findMoodleEntries(grades.acts, grades.people, lab);
-  const usualDate = listWorksheets(grades.acts, lab).at(-1)?.commonestDates.at(-1);
+  const newest = listWorksheets(grades.acts, lab).at(-1);
+  const usualDate = newest?.fetched?.dueAt ?? newest?.commonestDates.at(-1);
   return async ({participant, grade}) => {
     const entry = grades.peopleOf(grade).map(person => entries.get(person)).find(Boolean);
     const isMissed = grade.missed?.includes(lab) === true;
     const {submission, extensionSeconds} = participant;
     const seenMs = entry === undefined && !isMissed ? Infinity : findSeenMs(entry);
     if (hasWork(submission) && submission.timemodified * 1000 > seenMs) return 'a newer submission';
-    const knownDate = entry?.dueAt ?? usualDate;
+    const knownDate = entry?.dueAt ?? entry?.fetched?.dueAt ?? usualDate;
     const isLate = isMissed || grade.late.some(late => late.lab === lab);
     if (!isLate || knownDate === undefined) return undefined;
     const dueSeconds =

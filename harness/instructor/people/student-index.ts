@@ -24,6 +24,7 @@ const KINDS = {
   account: [plainKey, ({email, logins = []}) => [email, ...logins]],
   submission: [word => plainKey(oneLine(stemOf(word))), (_, submissions) => submissions],
   number: [plainKey, ({canvasId}) => [canvasId]],
+  'number in Moodle': [plainKey, ({moodleId}) => [moodleId]],
   name: [nameKey, ({name}) => [name]],
   mailbox: [nameKey, student => [mailbox(student)]],
   'joined name': [joiningKey, ({name = ''}) => (isFullName(name) ? [name] : [])],

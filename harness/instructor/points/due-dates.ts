@@ -1,14 +1,15 @@
 /**
  * The due dates of one student or group: those of the class, moved by tutor groups and extensions.
  *
- * A tutor group's date replaces that of the class. An extension only ever moves a date back.
+ * A tutor group's date replaces that of the class, and an override in Moodle replaces both. An
+ * extension only ever moves a date back.
  * Promises: pure. Where several dates could count, the latest does: of the members of a group, of
  * the tutor groups that a student was in, and of several extensions. Where one of them is "none",
  * nothing is late.
  * Read next: model/calendar.ts, for days; late-days.ts, which counts from these dates.
  */
 import {daysLater, hoursLater} from '../model/calendar';
-import {lastMomentMs, moveDueDate, onCourseClock} from '../model/due-day';
+import {lastMomentMs, moveDueDate, NEVER_DUE, onCourseClock} from '../model/due-day';
 import type {OwnDueDate} from '../model/grade';
 import {dueDatesIn} from '../model/policy';
 import type {Extension, Policy, StudentPolicy} from '../model/policy';
@@ -18,6 +19,8 @@ import {isSameSection, listGroupsIn} from '../people/section-cells';
 
 export interface MoodleExtension extends Extension {
   readonly isFromMoodle: true;
+  /** True if the date counts even if it is earlier than the usual one. */
+  readonly isOverride?: true;
 }
 
 export interface DueFor {
@@ -38,18 +41,28 @@ export function ownDueDates(
   return labs.flatMap((lab): readonly OwnDueDate[] => {
     const usual = policy.labs[lab]?.due;
     const sections = sectionsFor(lab).flatMap(section => listGroupsIn(section, policy));
-    const base = sections.length === 0
+    const ofGroups = sections.length === 0
       ? usual : latest(sections.map(section => dueIn(section, lab, policy)), policy);
+    const extensions = entries.flatMap(({labs: own}) => own?.[lab] ?? []);
+    const overrides = extensions.filter(extension => 'isOverride' in extension).map(({due}) => due);
+    const base = overrides.length === 0 ? ofGroups : latest(overrides, policy);
     if (base === undefined) return [];
+    if (extensions.some(({due}) => due === NEVER_DUE)) {
+      return [{lab, dueAt: NEVER_DUE, because: 'override', isFromMoodle: true}];
+    }
     const extend = (some: readonly Extension[]): string =>
       latest([base, ...some.flatMap(one => extendedDates(base, one, policy))], policy) ?? base;
-    const extensions = entries.flatMap(({labs: own}) => own?.[lab] ?? []);
     const extended = extend(extensions.filter(extension => !('isFromMoodle' in extension)));
     const byMoodle = extend(extensions.filter(extension => 'isFromMoodle' in extension));
     if (isLater(byMoodle, extended, policy)) {
       return [{lab, dueAt: byMoodle, because: 'extension', isFromMoodle: true}];
     }
     if (isLater(extended, base, policy)) return [{lab, dueAt: extended, because: 'extension'}];
+    if (Date.parse(base) !== Date.parse(ofGroups ?? '')) {
+      const isExtension = ofGroups !== undefined && isLater(base, ofGroups, policy);
+      const because = isExtension ? 'extension' : 'override';
+      return [{lab, dueAt: base, because, isFromMoodle: true}];
+    }
     return usual === undefined || Date.parse(base) !== Date.parse(usual)
       ? [{lab, dueAt: base, because: 'tutor group'}] : [];
   });

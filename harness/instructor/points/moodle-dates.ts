@@ -29,11 +29,12 @@ export function findMoodleEntries(
     (who.student === undefined ? ownersByName().get(who.submission) ?? [] : people.find(who));
   for (const {entries} of listWorksheets(acts, lab)) {
     const listed = new Map<Person, WorksheetEntry>();
-    for (const entry of entries) {
+    for (const entry of entries.filter(({fetched}) => fetched?.status !== 'hidden')) {
       for (const person of findPeople(entry)) {
         const earlier = standing.get(person);
         if (isBlank(entry) && earlier?.submittedAt !== undefined) continue;
-        const keepsDate = entry.isUnread === true || wasExportedBefore(entry, earlier);
+        const keepsDate = entry.fetched === undefined &&
+          (entry.isUnread === true || wasExportedBefore(entry, earlier));
         // The rows of an anonymous group all lead to the same people.
         const rival = listed.get(person) ?? (keepsDate ? earlier : undefined);
         listed.set(person, withLaterDate(entry, rival));

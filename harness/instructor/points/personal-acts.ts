@@ -2,7 +2,7 @@
  * The extensions that the journal's acts give to each student.
  *
  * Promises: an extension holds for the team of that lab. A student's newest extension of a lab
- * replaces the earlier one. Her date in Moodle's worksheet counts beside it.
+ * replaces the earlier one. Her dates in Moodle count beside it.
  * Read next: staff-entries.ts, for points by hand; student-grade.ts, which asks.
  */
 import type {ActLine, ExtendEntry} from '../journal/acts';
@@ -11,8 +11,11 @@ import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {Standing} from '../people/standings';
 import type {WorksheetEntry} from '../journal/worksheets';
-import type {StudentPolicy} from '../model/policy';
+import {dueDatesIn} from '../model/policy';
+import type {Policy, StudentPolicy} from '../model/policy';
 import type {MoodleExtension} from './due-dates';
+import {findFetchedDates, findMoodleDate} from './fetched-dates';
+import type {FetchedDates} from './fetched-dates';
 import {findMoodleEntries} from './moodle-dates';
 import type {Reach} from './reach';
 
@@ -20,10 +23,11 @@ export class PersonalActs {
   private readonly extensions = new Map<Person, readonly ExtendEntry[]>();
   private readonly kept = new Map<Person, readonly ExtendEntry[]>();
   private readonly moodleEntriesByLab = new Map<number, ReadonlyMap<Person, WorksheetEntry>>();
+  private readonly fetchedDatesByLab = new Map<number, ReadonlyMap<Person, FetchedDates>>();
 
   constructor(
     private readonly acts: readonly ActLine[], private readonly people: People,
-    private readonly reach: Reach,
+    private readonly reach: Reach, private readonly policy: Policy,
   ) {
     for (const act of acts.toSorted((a, b) => Number(a.at > b.at) - Number(a.at < b.at))) {
       if (act.type === 'extend') this.extend(act, this.extensions);
@@ -37,16 +41,33 @@ export class PersonalActs {
       ...team.flatMap(person => this.extensions.get(person) ?? []),
       ...this.kept.get(student) ?? [],
     ].filter(entry => entry.lab === lab).map(({extension}) => extension);
-    const fromMoodle = team.flatMap(person => this.findMoodleExtension(person, lab) ?? []);
-    return [...given, ...fromMoodle].map(extension => ({labs: {[lab]: extension}}));
+    const fromMoodle = team.flatMap(person => this.findWorksheetDate(person, lab) ?? []);
+    return [...given, ...fromMoodle, ...this.listFetchedDates(team, lab)]
+      .map(extension => ({labs: {[lab]: extension}}));
   }
 
-  private findMoodleExtension(person: Person, lab: number): MoodleExtension | undefined {
+  /** A team has the latest of its members' dates, so an earlier one must be everybody's. */
+  private listFetchedDates(team: readonly Person[], lab: number): readonly MoodleExtension[] {
+    const datesByPerson = this.fetchedDatesByLab.getOrInsertComputed(lab, () => {
+      const isDated = dueDatesIn(this.policy, lab).length > 0;
+      const isInDoubt = !isDated && findMoodleDate(this.acts, lab)?.doubt !== undefined;
+      return isInDoubt ? new Map() : findFetchedDates(this.acts, this.people, lab);
+    });
+    const dates = team.flatMap(person => datesByPerson.get(person) ?? []);
+    const overrides = dates.flatMap(({override}) => override ?? []);
+    const kind = overrides.length === team.length && {isOverride: true as const};
+    return [
+      ...overrides.map(due => ({due, isFromMoodle: true as const, ...kind})),
+      ...dates.flatMap(({extendedTo: due}) => (due ? {due, isFromMoodle: true as const} : [])),
+    ];
+  }
+
+  private findWorksheetDate(person: Person, lab: number): MoodleExtension | undefined {
     const entries =
       this.moodleEntriesByLab.get(lab) ?? findMoodleEntries(this.acts, this.people, lab);
     this.moodleEntriesByLab.set(lab, entries);
-    const due = entries.get(person)?.dueAt;
-    return due === undefined ? undefined : {due, isFromMoodle: true};
+    const {dueAt: due, fetched} = entries.get(person) ?? {};
+    return due === undefined || fetched !== undefined ? undefined : {due, isFromMoodle: true};
   }
 
   /** The extensions that a student has kept from partners who were forgotten. */

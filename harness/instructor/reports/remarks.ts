@@ -8,6 +8,7 @@
 import {groupIntoProblems} from '../../report/problems';
 import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
+import {DATE_ORIGINS, NEVER_DUE} from '../model/due-day';
 import {gradedExtras} from '../model/extras';
 import type {
   Capped, Grade, LabAdjustment, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
@@ -213,8 +214,8 @@ export function signed(points: number): string {
 
 /** Also where nothing was late: the date of the class would mislead its reader. */
 function dueDateInWords({lab, dueAt, because}: OwnDueDate, {timeZone}: Grade): string {
-  return `Lab ${lab} was due ${courseMoment(dueAt, {timeZone})}: ` +
-    (because === 'extension' ? 'an extension.' : 'the date of a tutor group.');
+  if (dueAt === NEVER_DUE) return `Lab ${lab} has no due date: an override in Moodle removed it.`;
+  return `Lab ${lab} was due ${courseMoment(dueAt, {timeZone})}: ${DATE_ORIGINS[because]}.`;
 }
 
 /** The rule that broke is left out where its test may not tell. */

@@ -81,12 +81,20 @@ export class ReportMemory implements GivenMarks {
   listImported(): readonly Student[] {
     const seen = new Set<string>();
     const rows = this.lines.toReversed().flatMap(({students = []}) => {
-      const ofLine = students.flatMap(({imported}) => imported ?? []);
+      const ofLine = students.flatMap(({imported}) => imported ?? [])
+        .map(row => this.withTodaysAddress(row));
       const newest = ofLine.filter(row => !listImportKeys(row).some(key => seen.has(key)));
       for (const key of ofLine.flatMap(listImportKeys)) seen.add(key);
       return newest;
     });
     return rows.toSorted((a, b) => (keyOfRow(a) < keyOfRow(b) ? -1 : 1));
+  }
+
+  /** Her marks in Moodle stay with her account when its e-mail changes. */
+  private withTodaysAddress(row: Imported): Imported {
+    const [person] = this.grades.people.find({student: row, submission: ''});
+    const {moodleId, email} = person?.student ?? {};
+    return moodleId === undefined || email === undefined ? row : {...row, email};
   }
 
   isForgotten(student: Student): boolean {

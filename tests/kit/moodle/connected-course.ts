@@ -3,6 +3,9 @@ import {withFetchedDownload} from '../../../harness/instructor/commands/course-f
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {uploadCourse} from '../../../harness/instructor/commands/course-upload';
 import type {UploadRequest} from '../../../harness/instructor/commands/course-upload';
+import type {Grading} from '../../../harness/instructor/commands/grade';
+import {earlierRounds} from '../../../harness/instructor/grader/earlier-attempts';
+import type {GradedClass} from '../../../harness/instructor/grader/grade-class';
 import {gradeWithFake, printedBy, TrialCourse} from '../course-folder/trial-course';
 import {TOKEN} from './recorded-moodle';
 
@@ -10,6 +13,13 @@ const STUDENTS = {
   ada: 'Ada Lovelace', eva: 'Eva Novak', kim1: 'Kim Lee', kim2: 'Kim Lee', max: 'Max O\'Neil',
   zoe: 'Zoë Müller', sam: 'Sam Hidden', ola: 'Ola Berg',
 };
+
+async function gradeAllAttempts(setup: Grading): Promise<GradedClass> {
+  for (const {submissions, only} of await earlierRounds(setup.submissions, setup.run)) {
+    await gradeWithFake({...setup, submissions, run: {...setup.run, only}});
+  }
+  return gradeWithFake(setup);
+}
 
 export class ConnectedCourse extends TrialCourse {
   constructor(address: string) {
@@ -24,7 +34,7 @@ export class ConnectedCourse extends TrialCourse {
   fetch(lab: number, token = TOKEN): Promise<string> {
     const course = this.open();
     return printedBy(() => withFetchedDownload(course, {labs: String(lab), token, anyway: true},
-      request => gradeCourse(course, request, setup => gradeWithFake(setup))));
+      request => gradeCourse(course, request, gradeAllAttempts)));
   }
 
   /** Returns the output, with the exit code in its last line. */

@@ -111,7 +111,9 @@ function findDoubtfulRows(
 ): readonly Placed[] {
   const pairs = rows.flatMap(row => {
     const {grade, student} = matched.get(row.row) ?? {};
-    return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, student!)};
+    const {moodleId} = row.student;
+    if (grade === undefined || moodleId !== undefined && moodleId === student!.moodleId) return [];
+    return {row, grade, agrees: compareKeys(row, student!)};
   });
   const kinds = (['id', 'email'] as const).filter(kind => pairs.some(({agrees}) => agrees[kind]));
   return pairs
@@ -202,7 +204,8 @@ function rowSearch(
     byId(members.map(({grade}) => grade.submission), [...ID_KINDS, 'submission']);
   const bySimilarId = similarIdSearch(members, rows);
   const byName = (word: string): StudentRow | undefined => index.findOne(word, [['name']]);
-  const byKey = ({canvasId = '', id = '', email = '', name = ''}: Student) =>
+  const byKey = ({moodleId = '', canvasId = '', id = '', email = '', name = ''}: Student) =>
+    index.findOne(moodleId, [['number in Moodle']]) ??
     index.findOne(canvasId, [['number']]) ?? ofStudent(email, name) ?? ofStudent(id, name);
   const ownedRows = new Set(members.map(({student}) => byKey(student)));
   return ({grade, student}) => {

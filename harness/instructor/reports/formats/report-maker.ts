@@ -233,8 +233,6 @@ export interface CanvasColumn extends GradePart {
 export interface MoodleWorksheet extends GradePart {
   /** As a gradebook's. */
   readonly text: string | Uint8Array;
-  /** The moment before the kit began to fetch it. A file has none, because its age is unknown. */
-  readonly fetchedAt?: string;
 }
 
 /** An instructor's file is not what it should be. One line says why; wrong use, not a bug. */

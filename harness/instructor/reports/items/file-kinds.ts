@@ -81,12 +81,13 @@ export const FILE_KINDS = {
     next: EXPLAIN,
     explanation: 'The kit charges lateness from the due date in course.json. Moodle shows most ' +
       'students another date, or no date is the most common one there. So students may lose ' +
-      'points although they kept to the date that they saw.',
+      'points although they kept to the date that they saw. If course.json has no date, a ' +
+      'fetch takes Moodle\'s, but asks first if nobody kept it or an earlier kit graded the lab.',
     choices: [
       'If Moodle is right, correct "due" in course.json, and run: course report',
       'If only some students have the later date, run for each: course extend STUDENT {lab} DATE',
     ],
-    confirmIf: 'the course\'s date should count',
+    confirmIf: 'the course\'s date should count, or Moodle\'s where the course has none',
     example: 'You moved lab 1 from 16 to 19 October in Moodle, but not in course.json. Ada ' +
       'hands in on the 18th, and loses 20 % until you move it there too.',
   },

@@ -5,6 +5,7 @@
  * page must get the grade that feedback.ts has made.
  * Read next: model/lab-account.ts; staff-account.ts.
  */
+import {DATE_ORIGINS, NEVER_DUE} from '../../../model/due-day';
 import {roundPoints} from '../../../model/grade';
 import type {Grade} from '../../../model/grade';
 import type {Attempt, AttemptResult, LabAccount, Standing} from '../../../model/lab-account';
@@ -68,8 +69,8 @@ export function nameChargedAttempt(grade: Grade): string | undefined {
 
 function dueDateInWords({dueAt, because}: LabAccount, clock: LabClock): string {
   if (dueAt === undefined) return 'This lab has no due date, so no attempt is late.';
-  const origin = because === undefined ? 'the date of the class'
-    : {'extension': 'an extension', 'tutor group': 'the date of a tutor group'}[because];
+  if (dueAt === NEVER_DUE) return 'An override in Moodle removed the due date, so nothing is late.';
+  const origin = because === undefined ? 'the date of the class' : DATE_ORIGINS[because];
   return `Due ${brief(courseMoment(dueAt, clock), 60)}: ${origin}.`;
 }
 

@@ -14,7 +14,7 @@ import {NOTHING, brief, countOf, html} from '../markup';
 const SOURCES: Readonly<Record<GrantedExtension['source'], string>> = {
   'policy': 'in the policy',
   'command': 'from course extend',
-  'Moodle': 'from Moodle\'s worksheet',
+  'Moodle': 'from Moodle',
   'forgotten partner': 'that was kept when a partner was forgotten',
 };
 
