@@ -1,20 +1,17 @@
 /**
- * Makes the changes of `course adjust`, and warns of those that a student has had before.
+ * Makes the changes of `course adjust`.
  *
  * Promises: a list settles no dispute and confirms no outdated mark.
- * Read next: commands/course-adjust.ts.
+ * Read next: repeated-lines.ts; commands/course-adjust.ts.
  */
 import type {GradedTexts} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
 import type {ActLine, Adjustment} from '../journal/acts';
 import type {Edit} from '../journal/edits';
-import {oneLine} from '../model/plain-text';
 import type {FoundStudent} from '../people/find-student';
-import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {listCountingIds} from '../points/entries';
 import type {Entry} from '../points/entries';
-import {signed} from '../reports/remarks';
 import {Changes} from './changes';
 import type {Target} from './changes';
 import {placeComments} from './comment-anchors';
@@ -47,7 +44,7 @@ export function makeAdjustAct(
     const target: Target = {...owner, kind: column === undefined ? 'adjustment' : 'column'};
     return (line.points.replaces ? setColumn : addPoints)(changes, target, line);
   });
-  return {act: changes.toAct({lab}), warnings: [...warnings, ...warnOfRepeats(lines, grades)]};
+  return {act: changes.toAct({lab}), warnings};
 }
 
 function addComments(
@@ -94,25 +91,4 @@ function addPoints(changes: Changes, target: Target, line: AdjustLine): readonly
 function isOutdated({grades, studentByPerson}: Changes, entry: Entry): boolean {
   const student = studentByPerson.get(entry.subject);
   return student !== undefined && findOutdatedMark(grades, student, entry) !== undefined;
-}
-
-function warnOfRepeats(lines: readonly AdjustLine[], {entries}: ClassGrades): readonly string[] {
-  const repeated = lines
-    .filter(({points}) => points.replaces !== true && points.points !== 0)
-    .filter(({person, points}) =>
-      entries.adjustmentsFor(person).some(earlier => isSameAdjustment(earlier, points)))
-    .map(({label, points}) => `${label} ${signed(points.points)}`);
-  if (repeated.length === 0) return [];
-  return [
-    `Warning: these students already had the same adjustment, and it now counts again: ${
-      nameList(repeated)}.`,
-    'If you did not mean that, run course undo. A marking sheet (course sheet) can be given back ' +
-      'as often as you like.',
-  ];
-}
-
-/** Earlier kits stored a reason on one line. */
-function isSameAdjustment(one: Adjustment, other: Adjustment): boolean {
-  return one.lab === other.lab && one.column === other.column && one.points === other.points &&
-    oneLine(one.reason, Infinity) === oneLine(other.reason, Infinity);
 }

@@ -14,13 +14,18 @@ import type {AdjustLine} from './adjust-entries';
 export function skipRepeatedLines(
   lines: readonly AdjustLine[], grades: ClassGrades,
 ): {readonly fresh: readonly AdjustLine[]; readonly notes: readonly string[]} {
-  const repeated = new Set(lines.filter(line => line.isFromList && isRepeated(line, grades)));
+  const repeated = new Set(lines.filter(line => isRepeated(line, grades)));
   if (repeated.size === 0) return {fresh: lines, notes: []};
   const names = nameList([...repeated].map(({label, points}) =>
     `${label} ${signed(points.points)}`));
-  const note = `Skipped, because these students already have the same adjustment: ${names}. ` +
-    'To give the points again, give another reason.';
-  return {fresh: lines.filter(line => !repeated.has(line)), notes: [note]};
+  if (lines.some(({isFromList}) => isFromList)) {
+    const note = `Skipped, because these students already have the same adjustment: ${names}. ` +
+      'To give the points again, give another reason.';
+    return {fresh: lines.filter(line => !repeated.has(line)), notes: [note]};
+  }
+  const warning = 'Warning: these students already had the same adjustment, and it now counts ' +
+    `again: ${names}.`;
+  return {fresh: lines, notes: [warning, 'If you did not mean that, run course undo.']};
 }
 
 function isRepeated({person, points: line}: AdjustLine, {entries}: ClassGrades): boolean {
