@@ -92,8 +92,11 @@ export class LabUpload {
       const wanted = points === undefined ? {} : {points, page: digestPage(makePage(grade))};
       const history = this.sent.findHistory(participant);
       const reason = this.findDoubt(cell, await findNews(cell));
-      const step = reason === undefined ? planStep(wanted, holding, history) : leaveAlone(reason);
-      return {...cell, wanted, holding, step, othersMark: findOthersMark(wanted, holding, history)};
+      const row = {...cell, wanted, holding};
+      // While her points may still move, so may the difference from a tutor's mark.
+      if (reason !== undefined) return {...row, step: leaveAlone(reason), othersMark: undefined};
+      const othersMark = findOthersMark(wanted, holding, history);
+      return {...row, step: planStep(wanted, holding, history), othersMark};
     }, 'Comparing');
     const departed =
       strangers.filter(one => this.sent.findHistory(one).sent.at(-1)?.points !== undefined);

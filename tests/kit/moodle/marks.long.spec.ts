@@ -99,9 +99,8 @@ describe('an upload to Moodle', () => {
     await adjust('ola', '+1');
     await trial.upload(1);
     expect(listPoints()).to.deep.equal([6, 6.5, 7]);
-    expect(statusLines(trial.open(), 'marks-stay').join(' ').replace(/ +/g, ' '))
-      .to.include('withholds nothing')
-      .and.include(`6.5 in Moodle, 0 here. To take it over: ${command}`);
+    expect(statusLines(trial.open(), 'marks-stay').join('\n'))
+      .to.include('withholds nothing').and.include('6.5 in Moodle, 0 here').and.include(command);
     await adjust('eva', '+7.5');
     expect(listMarkItems()).to.deep.equal([]);
     expect(await trial.upload(1)).to.include('6.5, with a new page').and.match(/exit 0$/);

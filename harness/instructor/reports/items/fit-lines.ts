@@ -10,9 +10,10 @@ export const STATUS_COLUMNS = 100;
 
 /** No character before Hangul takes two columns. Later ones may, so they all count twice. */
 const MAY_BE_WIDE = /[^\0-\u10ff\u1e00-\u1fff\u2010-\u2027]/gu;
+const ADJUSTMENT = /course adjust \S+ \d+ [+-][\d.]+ "[^"]*"\S*/;
+const COMMAND = /`?course [a-z]+(?: (?:[A-Z]{2,}|[\da-f]{6}|-?\d+|--[a-z-]+|\w+\.csv)\b){0,7}\S*/;
 /** A reader copies a command, so it counts as one word together with its arguments. */
-const WORDS =
-  /`?course [a-z]+(?: (?:[A-Z]{2,}|[\da-f]{6}|-?\d+|--[a-z-]+|\w+\.csv)\b){0,7}\S*|\S+/g;
+const WORDS = new RegExp(`${ADJUSTMENT.source}|${COMMAND.source}|\\S+`, 'g');
 const MARGIN = /^ *(?:- )?/;
 
 export function countColumns(text: string): number {
