@@ -31,9 +31,10 @@ export function planStep(wanted: Wanted, holding: Holding, history: OwnHistory):
   if (findOthersMark(wanted, holding, history) !== undefined) {
     return leaveAlone('somebody else has set this mark');
   }
-  if (lockingState !== undefined) {
+  if (lockingState !== undefined && !isEqualTo(points)(wanted.points)) {
+    // The kit cannot save in review either, because Moodle then hides the comment.
     return leaveAlone(`Moodle locks a grade whose marking state is "${lockingState}": set it to ` +
-      '"In review", upload again, and then release it');
+      '"In review", correct it there, release it, and upload again for the page');
   }
   if (unreleased !== undefined) {
     const isUntouched = [0, history.sent[0]?.savedSeconds].includes(unreleased.savedSeconds);

@@ -86,6 +86,8 @@ describe('an upload to Moodle', () => {
       expect(moodle.cells[ada]!.page).to.equal(page);
       expect(printed).to.match(/ada.*is "Released": set it to "In review"/)
         .and.match(/eva.*"Ready for release"/).and.match(/exit 1$/);
+      moodle.mark(ada, 7);
+      expect(await trial.upload(1)).to.match(/ada.*7, with a new page/).and.include('back: 1 of 1');
     });
   }
 
