@@ -14,6 +14,9 @@ export interface AssignmentAnswer {
   /** The maximum. It is negative for a scale, and 0 if the assignment has no grades. */
   readonly grade: number;
   readonly teamsubmission: number;
+  /** It is 1 if students must press a button to submit. */
+  readonly submissiondrafts?: number;
+  readonly requireallteammemberssubmit?: number;
   readonly blindmarking: number;
   readonly revealidentities: number;
   readonly attemptreopenmethod: string;
@@ -101,7 +104,8 @@ export interface StatusAnswer {
     /** With marking workflow, it is her marking state. */
     readonly gradingstatus: string;
     /** A member of a group gets one of her own when the group hands in. */
-    readonly submission?: {readonly attemptnumber: number};
+    readonly submission?: Pick<SubmissionAnswer, 'attemptnumber'> &
+      Partial<Pick<SubmissionAnswer, 'status' | 'timemodified'>>;
   };
   /** Moodle shows the grade and its plugins only once they are released. */
   readonly feedback?: {readonly grade?: GradeAnswer; readonly plugins?: readonly PluginAnswer[]};
@@ -176,7 +180,8 @@ const ASSIGNMENTS = list({
   configs: list({plugin: TEXT, subtype: TEXT, name: TEXT, value: TEXT}),
   ...integers('id', 'cmid', 'duedate', 'grade', 'teamsubmission', 'blindmarking',
     'revealidentities', 'maxattempts', 'markingworkflow'),
-}, integers('markingallocation', 'gradepenalty', 'markercount', 'optionalmarkercount'));
+}, integers('markingallocation', 'gradepenalty', 'markercount', 'optionalmarkercount',
+  'submissiondrafts', 'requireallteammemberssubmit'));
 
 function ofAssignments(name: string, items: object): object {
   return record({assignments: list({[name]: {type: 'array', items}})});
@@ -193,7 +198,7 @@ export const SCHEMAS: Readonly<Record<keyof Answers, object>> = {
   mod_assign_get_submissions: ofAssignments('submissions', SUBMISSION),
   mod_assign_get_submission_status: record({
     lastattempt: record({graded: {type: 'boolean'}, gradingstatus: TEXT},
-      {submission: record({attemptnumber: INTEGER})}),
+      {submission: record({attemptnumber: INTEGER}, {status: TEXT, timemodified: INTEGER})}),
   }, {
     feedback: record({}, {grade: GRADE, plugins: PLUGINS}),
     previousattempts: list({attemptnumber: INTEGER},

@@ -75,6 +75,7 @@ export function makeNewsSearch(
   assignment: Assignment, grades: ClassGrades, lab: number,
 ): (cell: Cell) => Promise<string | undefined> {
   const entries = findMoodleEntries(grades.acts, grades.people, lab);
+  const {fetched} = grades.people.sightings;
   const newest = listWorksheets(grades.acts, lab).at(-1);
   const usualDate = newest?.fetched?.dueAt ?? newest?.commonestDates.at(-1);
   return async ({participant, grade}) => {
@@ -82,7 +83,10 @@ export function makeNewsSearch(
     const isMissed = grade.missed?.includes(lab) === true;
     const {submission, extensionSeconds} = participant;
     const seenMs = entry === undefined && !isMissed ? Infinity : findSeenMs(entry);
-    if (hasWork(submission) && submission.timemodified * 1000 > seenMs) return 'a newer submission';
+    // A student who has changed her group may now see work that was graded for other students.
+    const isNewer = hasWork(submission) && submission.timemodified * 1000 > seenMs &&
+      !fetched.findVersion(assignment.id, submission.groupid, submission.timemodified * 1000);
+    if (isNewer) return 'a newer submission';
     const knownDate = entry?.dueAt ?? entry?.fetched?.dueAt ?? usualDate;
     const isLate = isMissed || grade.late.some(late => late.lab === lab);
     if (!isLate || knownDate === undefined) return undefined;

@@ -20,7 +20,7 @@ import {
   describeParticipant, hasWork, listParticipants, readDueSeconds, readStatus,
 } from './participants';
 import type {Participant} from './participants';
-import {recordFetch} from './record';
+import {findStamps, recordFetch} from './record';
 import type {FetchedParticipant} from './record';
 import {mapRequests} from './site';
 
@@ -66,9 +66,10 @@ export async function fetchDownload(
 async function readSenders(
   assignment: Assignment,
 ): Promise<readonly (readonly FetchedParticipant[])[]> {
-  const dated = await mapRequests(await listParticipants(assignment), async participant =>
-    ({...participant, dueSeconds: await readDueSeconds(assignment, participant)}),
-  'Reading due dates');
+  const dated = await mapRequests(await listParticipants(assignment), async participant => ({
+    ...participant, dueSeconds: await readDueSeconds(assignment, participant),
+    ownSeconds: await readOwnSeconds(assignment, participant),
+  }), 'Reading due dates');
   return mapRequests([...Map.groupBy(dated, nameFolder).values()], async members => {
     // A group's upload would otherwise count for only some of its members.
     if (members.some(({dueSeconds}) => dueSeconds === undefined)) {
@@ -77,6 +78,15 @@ async function readSenders(
     const attempts = await readAttempts(assignment, members[0]!);
     return members.map(member => ({...member, attempts}));
   }, 'Reading attempts');
+}
+
+/** Her own row shows whether she was in the group when it saved its work. */
+async function readOwnSeconds(
+  assignment: Assignment, participant: Participant,
+): Promise<number | undefined> {
+  if (findStamps(assignment) === undefined || !hasWork(participant.submission)) return undefined;
+  const {submission: own} = (await readStatus(assignment, participant)).lastattempt;
+  return own === undefined || own.status === 'new' ? 0 : own.timemodified;
 }
 
 /** Moodle escapes a group's name for HTML, and then drops what no file name may hold. */

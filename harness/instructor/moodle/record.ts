@@ -5,7 +5,9 @@
  * Read next: journal/worksheets.ts, which has the types; fetched-work.ts; points/fetched-dates.ts.
  */
 import {definedFields} from '../../host/json';
-import type {FetchedEntry, WorksheetEntry, WorksheetRecord} from '../journal/worksheets';
+import type {
+  FetchedAssignment, FetchedEntry, WorksheetEntry, WorksheetRecord,
+} from '../journal/worksheets';
 import {momentIn} from '../model/calendar';
 import type {Student} from '../model/grade';
 import {listFiles} from './answers';
@@ -18,14 +20,17 @@ export interface FetchedParticipant extends Participant {
   readonly dueSeconds: number | undefined;
   /** The attempts that have work in them, the oldest first. */
   readonly attempts: readonly SubmissionAnswer[];
+  /** When her own row beside her group's was saved. It is 0 for never, and absent if unknown. */
+  readonly ownSeconds?: number | undefined;
 }
 
 export type FetchRecord = Omit<WorksheetRecord, 'labs'>;
 
 export function recordFetch(
-  {id, duedate}: AssignmentAnswer, participants: readonly FetchedParticipant[],
+  assignment: AssignmentAnswer, participants: readonly FetchedParticipant[],
   timeZone: string | undefined,
 ): FetchRecord {
+  const {id, duedate} = assignment;
   const toMoment = (seconds: number): string => momentIn(seconds * 1000, timeZone);
   const students = listStudents(participants);
   const entries = participants.map((participant, position) => ({
@@ -33,7 +38,16 @@ export function recordFetch(
     ...summarize(participant, duedate, toMoment), fetched: quote(participant, toMoment),
   }));
   const dueAt = duedate === 0 ? null : toMoment(duedate);
-  return {commonestDates: [], entries, fetched: {assignment: id, dueAt}};
+  const stamps = findStamps(assignment);
+  return {commonestDates: [], entries, fetched: {assignment: id, dueAt, ...stamps && {stamps}}};
+}
+
+/** If all members must submit, Moodle saves only the row of the one who acts. */
+export function findStamps(
+  {teamsubmission, submissiondrafts, requireallteammemberssubmit}: AssignmentAnswer,
+): FetchedAssignment['stamps'] {
+  if (teamsubmission === 0 || requireallteammemberssubmit !== 0) return undefined;
+  return submissiondrafts === 0 ? 'each save' : 'first save';
 }
 
 /** Moodle lets two accounts have one ID number, which then names neither. */
@@ -46,7 +60,7 @@ export function listStudents(participants: readonly Participant[]): readonly Stu
 }
 
 function quote(
-  {submission, dueSeconds, extensionSeconds, group, attempts}: FetchedParticipant,
+  {submission, dueSeconds, extensionSeconds, group, attempts, ownSeconds}: FetchedParticipant,
   toMoment: (seconds: number) => string,
 ): FetchedEntry {
   const ofGroup = group && {group: group.id};
@@ -54,6 +68,7 @@ function quote(
   return {
     status: submission?.status ?? 'new', dueAt: dueSeconds === 0 ? null : toMoment(dueSeconds),
     ...extensionSeconds !== 0 && {extendedTo: toMoment(extensionSeconds)}, ...ofGroup,
+    ...ownSeconds !== undefined && {ownSavedAt: ownSeconds === 0 ? null : toMoment(ownSeconds)},
     attempts: attempts.map(({attemptnumber, timemodified, plugins}) =>
       ({number: attemptnumber, at: toMoment(timemodified), fileCount: listFiles(plugins).length})),
   };

@@ -5,6 +5,7 @@
  * course's own date for a lab always stays. A worksheet's file takes no fetched date away.
  * Read next: due-dates.ts, which applies a student's dates; commands/fetch-items.ts, which asks.
  */
+import {definedFields} from '../../host/json';
 import type {ActLine} from '../journal/acts';
 import {listWorksheets, worksheetIn} from '../journal/worksheets';
 import type {WorksheetRecord} from '../journal/worksheets';
@@ -13,6 +14,7 @@ import type {Policy} from '../model/policy';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {hashFacts} from './confirmations';
+import {listOwnGroups} from './moved-members';
 
 /** The kind of the item whose confirmation takes Moodle's date. */
 export const MOODLE_DATE = 'due date from Moodle';
@@ -70,20 +72,26 @@ export function withMoodleDates(policy: Policy, acts: readonly ActLine[]): Polic
   return {...policy, labs: {...policy.labs, ...Object.fromEntries(dated)}};
 }
 
-/** Each student has the dates of the newest fetch that showed her. */
+/**
+ * Each student has the dates of the newest fetch that showed her. But an override may be a group's,
+ * so hers stays as it was once she has left the group whose work she owns.
+ */
 export function findFetchedDates(
   acts: readonly ActLine[], people: People, lab: number,
 ): ReadonlyMap<Person, FetchedDates> {
   const datesByPerson = new Map<Person, FetchedDates>();
   for (const {entries, fetched: assignment} of listFetches(acts, lab)) {
     for (const {who, fetched} of entries) {
-      const {dueAt, extendedTo} = fetched!;
+      const {dueAt, extendedTo, group} = fetched!;
       if (dueAt === undefined) continue;
-      const dates = {
-        ...dueAt !== assignment!.dueAt && {override: dueAt ?? NEVER_DUE},
-        ...extendedTo !== undefined && {extendedTo},
-      };
-      for (const person of people.find(who)) datesByPerson.set(person, dates);
+      for (const person of people.find(who)) {
+        const earlier = datesByPerson.get(person);
+        const ownGroups = listOwnGroups(person, assignment!.assignment, people);
+        const hasMoved = earlier && ownGroups.length > 0 && !ownGroups.includes(group);
+        const today = dueAt === assignment!.dueAt ? undefined : dueAt ?? NEVER_DUE;
+        const override = hasMoved ? earlier.override : today;
+        datesByPerson.set(person, definedFields({override, extendedTo}));
+      }
     }
   }
   return datesByPerson;

@@ -13,6 +13,7 @@ import {listWorksheets} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
+import {withoutOthersWork} from './moved-members';
 
 /** No two time zones are further apart. */
 const ZONE_GAP_MAX_MS = 26 * 60 * 60 * 1000;
@@ -27,10 +28,11 @@ export function findMoodleEntries(
   // A submission's name may have had other owners in another lab.
   const findPeople = ({who}: WorksheetEntry): readonly Person[] =>
     (who.student === undefined ? ownersByName().get(who.submission) ?? [] : people.find(who));
-  for (const {entries} of listWorksheets(acts, lab)) {
+  for (const record of listWorksheets(acts, lab)) {
     const listed = new Map<Person, WorksheetEntry>();
-    for (const entry of entries.filter(({fetched}) => fetched?.status !== 'hidden')) {
-      for (const person of findPeople(entry)) {
+    for (const row of record.entries.filter(({fetched}) => fetched?.status !== 'hidden')) {
+      for (const person of findPeople(row)) {
+        const entry = withoutOthersWork(row, record, {person, people});
         const earlier = standing.get(person);
         if (isBlank(entry) && earlier?.submittedAt !== undefined) continue;
         const keepsDate = entry.fetched === undefined &&
