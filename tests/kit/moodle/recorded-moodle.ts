@@ -1,8 +1,11 @@
 /**
- * A server on loopback that gives the answers of a real Moodle 4.5.6, about made-up people.
+ * A server on loopback that gives the answers of a real Moodle, about made-up people.
  *
  * A scene has the answers to one command, by request. So the kit gets an answer only if it asks and
  * saves exactly what it did then. The feedback pages are those that this run has uploaded.
+ *
+ * The files in answers/ have each distinct answer once. They lack the bulky fields that describe a
+ * page's look or a user's profile, and have SITE for the site's address. No value was edited.
  */
 import {once} from 'node:events';
 import fs from 'node:fs';
@@ -18,25 +21,28 @@ export interface Request {
   readonly key: string;
 }
 
-export interface Recording {
+interface Recording {
   readonly courseId: number;
-  readonly scenes: Record<string, Record<string, string[]>>;
+  /** Each request has the positions of its answers, in the order in which they came. */
+  readonly scenes: Record<string, Record<string, number[]>>;
+  /** A file is a string, and all else is JSON. */
+  readonly answers: readonly unknown[];
 }
 
-interface Reports {
-  readonly usergrades: readonly {readonly userid: number}[];
-}
-
+export const RELEASES = ['4.5.17', '5.3.2'] as const;
 export const TOKEN = 'madeUpToken0123456789';
 const VARYING = /token|password|wsfunction|moodlews|filemanager|file_1|since/;
+
+function toText(answer: unknown): string {
+  return typeof answer === 'string' ? answer : JSON.stringify(answer);
+}
 
 export class RecordedMoodle {
   root = '';
   readonly requests: Request[] = [];
   /** It returns true if it has answered the request itself. */
   intercept?: ((request: Request, response: http.ServerResponse) => boolean) | undefined;
-  readonly recording =
-    JSON.parse(fs.readFileSync(path.join(__dirname, 'answers.json'), 'utf8')) as Recording;
+  private readonly recording: Recording;
   private answers: Record<string, string[]> = {};
   private readonly drafts = new Map<string, Buffer>();
   private readonly pagesByUser = new Map<string, Buffer | undefined>();
@@ -45,6 +51,11 @@ export class RecordedMoodle {
     this.handle(message, response).catch((error: Error) =>
       response.end(JSON.stringify({errorcode: 'test', message: error.message})));
   });
+
+  constructor(story: 'term' | 'changes' = 'term', release: string = RELEASES[0]) {
+    const file = path.join(__dirname, 'answers', `${story}-${release}.json`);
+    this.recording = JSON.parse(fs.readFileSync(file, 'utf8')) as Recording;
+  }
 
   get address(): string {
     return `${this.root}/course/view.php?id=${this.recording.courseId}`;
@@ -60,15 +71,9 @@ export class RecordedMoodle {
   }
 
   play(scene: string): void {
-    this.answers = structuredClone(this.recording.scenes[scene]!);
-    for (const [key, texts] of Object.entries(this.answers)) {
-      // One report of the whole class answers for each of its students.
-      if (!/^gradereport\S+ courseid=\d+$/.test(key)) continue;
-      for (const report of texts.flatMap(text => (JSON.parse(text) as Reports).usergrades)) {
-        (this.answers[`${key} userid=${report.userid}`] ??= [])
-          .push(JSON.stringify({usergrades: [report]}));
-      }
-    }
+    const {scenes, answers} = this.recording;
+    this.answers = Object.fromEntries(Object.entries(scenes[scene]!).map(([key, positions]) =>
+      [key, positions.map(position => toText(answers[position]))]));
     this.requests.length = 0;
     this.intercept = undefined;
   }
@@ -79,7 +84,6 @@ export class RecordedMoodle {
 
   async answer({url, form, key}: Request): Promise<string | Buffer> {
     if (url.endsWith('/feedback.html')) return this.pagesByUser.get(this.usersByPage.get(url)!)!;
-    if (key === 'core_webservice_get_site_info') return '{"release":"4.5.6 (Build: 20250811)"}';
     const text = this.answers[key]?.shift()?.replaceAll('SITE', this.root);
     if (text === undefined) throw new Error(`not recorded: ${key}`);
     const user = String(form.get('userid'));

@@ -1,4 +1,4 @@
-/** A term against the recorded Moodle. Each test goes on where the one before it has ended. */
+/** A term against each recorded Moodle. Each test goes on where the one before it has ended. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,9 +12,10 @@ import {filesBelow} from '../compatibility/archive';
 import {ALL_REPORTS} from '../course-folder/trial-shortcuts';
 import {printedBy, tickOnEachLook} from '../course-folder/trial-course';
 import {ConnectedCourse, failureOf} from './connected-course';
-import {RecordedMoodle, TOKEN} from './recorded-moodle';
+import {RecordedMoodle, RELEASES, TOKEN} from './recorded-moodle';
 
-const moodle = new RecordedMoodle();
+/** Ada has this number on both sites. */
+const ADA = '4';
 const PUNCTUAL = {at: '2020-10-16 12:00'};
 
 function pointsIn(trial: ConnectedCourse, lab: number) {
@@ -22,7 +23,9 @@ function pointsIn(trial: ConnectedCourse, lab: number) {
     .map(grade => [grade.student!.email!.split('@')[0], gradebookPoints(grade, lab)]));
 }
 
-describe('a term with a connected Moodle', () => {
+for (const release of RELEASES) describe(`a term with Moodle ${release}`, () => {
+  const moodle = new RecordedMoodle('term', release);
+  const locksReleasedGrades = release === '5.3.2';
   let trial: ConnectedCourse;
   let printed: string;
   before(async () => {
@@ -95,7 +98,7 @@ describe('a term with a connected Moodle', () => {
       // The recording ends before the grades are read back.
       await failureOf(other.upload(1));
       expect(moodle.listSaves().map(({form}) => form.get('userid')))
-        .to.have.members(['6', '7', '8', '9', '10', '12']);
+        .to.have.length(6).and.not.include(ADA);
       moodle.play('look');
       expect(await other.upload(1, {dryRun: true})).to.include('of 6 students')
         .and.match(/Left alone:\n.*Ada.*, 6 here, but .*course status not-judged/);
@@ -152,6 +155,12 @@ describe('a term with a connected Moodle', () => {
     expect(pointsIn(trial, 2)).to.include({ada: 6, kim1: 6, max: 1, zoe: 1, eva: 0});
     // Only Zoë's grade is unreleased and sent, so the requests for all grades come in one order.
     printed = await trial.upload(2);
+    if (locksReleasedGrades) {
+      expect(printed).to.match(/ada.*is "Released"/).and.include('back: 1 of 1');
+      expect(moodle.listSaves().map(({form}) => form.get('workflowstate')))
+        .to.deep.equal(['inreview']);
+      return;
+    }
     expect(printed).to.include('4 students, and Moodle notifies 3').and.include('back: 4 of 4');
     expect(moodle.listSaves().map(({form}) => form.get('workflowstate')))
       .to.have.members(['released', 'released', 'released', 'inreview']);
@@ -168,8 +177,9 @@ describe('a term with a connected Moodle', () => {
       students: {'sam@uni.example': {excused: [1, 2]}, 'ada@uni.example': {held: 'a talk'}},
       late: {penaltyPerDay: 0.1},
     });
-    expect(await trial.upload(2)).to.match(/zoe.*Moodle hides what staff/)
-      .and.match(/Not sent:\n.*max.*: 9 in Moodle, 5 here, but somebody has just saved/)
+    const ofMax = locksReleasedGrades
+      ? /max.*is "Released"/ : /Not sent:\n.*max.*: 9 in Moodle, 5 here, but somebody has just saved/;
+    expect(await trial.upload(2)).to.match(/zoe.*Moodle hides what staff/).and.match(ofMax)
       .and.match(/ada.*held back/).and.match(/exit 1$/);
     expect(moodle.listSaves()).to.deep.equal([]);
   });
