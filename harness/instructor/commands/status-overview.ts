@@ -13,6 +13,7 @@ import {listReleases} from '../handout/releases';
 import {momentInWords} from '../model/lateness';
 import {worthOf} from '../model/policy';
 import type {ClassGrades} from '../points/class-grades';
+import {withMoodleDates} from '../points/fetched-dates';
 import {listClassRows} from '../reports/anonymous-view';
 import {findWithheld} from '../reports/items/changed-students';
 import {countColumns, STATUS_COLUMNS} from '../reports/items/fit-lines';
@@ -109,8 +110,8 @@ function indent(line: string): string {
 }
 
 function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] {
-  const {policy, studentKitFolder} = course;
-  const releases = listReleases(studentKitFolder);
+  const policy = withMoodleDates(course.policy, grades.acts);
+  const releases = listReleases(course.studentKitFolder);
   const classRows = listClassRows(grades);
   const countsByLab =
     new Map(grades.labs.map(({lab}) => [lab, countLabStates(classRows.listRows([lab]), [lab])]));
