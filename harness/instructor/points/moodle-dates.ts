@@ -34,7 +34,7 @@ export function findMoodleEntries(
       for (const person of findPeople(row)) {
         const entry = withoutOthersWork(row, record, {person, people});
         const earlier = standing.get(person);
-        if (isBlank(entry) && earlier?.submittedAt !== undefined) continue;
+        if (isBlank(row) && earlier?.submittedAt !== undefined) continue;
         const keepsDate = entry.fetched === undefined &&
           (entry.isUnread === true || wasExportedBefore(entry, earlier));
         // The rows of an anonymous group all lead to the same people.

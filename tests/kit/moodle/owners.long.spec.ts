@@ -157,6 +157,7 @@ describe('a class that changes in Moodle', () => {
     expect([readPoints(), listTexts()]).to.deep.equal([{ada: 8, dan: 8, ben: 3, cleo: 3}, []]);
     expect(await fetch()).to.match(/ben.* lab 1: 3 -> 8/).and.match(/dan.* lab 1: 8 -> 3/);
     expect(readPoints()).to.deep.equal(AS_HANDED_IN);
+    expect(listItems().map(({kind}) => kind)).to.deep.equal(['team-differs']);
   });
 
   it('takes her new group\'s work for no newer submission in an upload', async () => {
