@@ -110,7 +110,8 @@ describe('an entry with the focus, while another tab saves it,', () => {
 
   it('asks before Remove takes a mark that the marker has not seen', async () => {
     saved.set('Ada', REVIEW_MARK, '2');
-    await catchUp(mine, theirs);
+    theirs = await open('submissions/s100.html');
+    await catchUp(mine);
     await mine.keyboard.press('m');
     await theirs.keyboard.type('m3\n');
     await waitForTheirSave(REVIEW);

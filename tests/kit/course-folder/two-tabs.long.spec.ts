@@ -277,6 +277,29 @@ describe('a key on the marking page, with a colleague in another tab,', () => {
     saved.set('Cleo', REVIEW_MARK, '');
   });
 
+  const marks = [
+    {key: 'm', title: 'Code review', address: REVIEW_MARK},
+    {key: 'a', title: 'Adjustment', address: ADJUSTMENT},
+  ];
+  for (const {key, title, address} of marks) {
+    it(`asks before ${key} and a number replace points that have arrived`, async () => {
+      const mine = await open('submissions/s102.html');
+      saved.set('Cleo', address, {value: '3', reason: 'Looked'});
+      const field = entry(mine, title).locator('input').first();
+      await refresh(mine);
+      await mine.waitForFunction(input => (input as unknown as {value: string}).value !== '',
+        await field.elementHandle());
+      await mine.keyboard.type(`${key}4\n`);
+      await bar(mine).getByText(/Saved\.|Not saved/).waitFor();
+      expect(Number(saved.read('Cleo', address))).to.equal(3);
+      await click(question(mine), 'Discard mine');
+      await mine.keyboard.type(`${key}2\n`);
+      await sees(bar(mine), 'Saved.');
+      expect(Number(saved.read('Cleo', address))).to.equal(2);
+      saved.set('Cleo', address, {value: '', reason: ''});
+    });
+  }
+
   it('counts nobody as unmarked who has a 0 for missing work', async () => {
     const mine = await open('lab-1.html');
     expect(await bar(mine).innerText()).to.include('3 of 5 left');

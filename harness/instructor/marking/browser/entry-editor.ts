@@ -5,6 +5,7 @@
  * discarded it. "Saved" appears only after the command's answer. A draft is sent with the value
  * that the marker saw when they began it, so a newer value is never replaced without a question.
  * A colleague's value waits while the focus is in the entry's fields or on its buttons.
+ * Points that arrived while the page was open count as unseen if a key opens their field.
  * Read next: entry-view.ts; conflict-box.ts; browser-store.ts.
  */
 import {entryInWords, isSameItem, isSameValue} from '../edits/entry-values';
@@ -45,6 +46,10 @@ export class EntryEditor implements Unsaved {
   private readonly view: EntryView;
   /** The fields were last filled from this. `entry` may be newer. */
   private shown: Entry;
+  /** The value when the page was loaded, or when the marker last left the fields. */
+  private known: Entry;
+  /** True if a key has opened points that may have arrived off the screen. */
+  private isUnseen = false;
   private draft: Draft | undefined;
   /** The rubric's item that the typed text has matched last, as the marker saw it then. */
   private chosen: ChosenItem | undefined;
@@ -59,6 +64,7 @@ export class EntryEditor implements Unsaved {
     const {session, fields, lead} = setting;
     this.isNew = entry.value === '';
     this.shown = entry;
+    this.known = entry;
     this.view = new EntryView(fields, {
       open: () => this.open(),
       submit: () => this.submit(),
@@ -106,6 +112,7 @@ export class EntryEditor implements Unsaved {
       return;
     }
     this.isOpen = true;
+    this.isUnseen = !isComment && this.shown.value !== '' && !isSameValue(this.shown, this.known);
     this.draw();
     reveal(this.element);
     value.focus({preventScroll: true});
@@ -145,7 +152,14 @@ export class EntryEditor implements Unsaved {
   /** A field stays the active element if only the window has lost the focus. */
   private catchUp({relatedTarget}: FocusEvent): void {
     const isWaiting = !this.isUnsaved && this.shown !== this.entry;
-    if (isWaiting && !this.isEditedAt(relatedTarget as Element | null)) this.update(this.entry);
+    if (!isWaiting || this.isEditedAt(relatedTarget as Element | null)) return;
+    this.update(this.entry);
+    this.takeAsKnown();
+  }
+
+  private takeAsKnown(): void {
+    this.known = this.shown;
+    this.isUnseen = false;
   }
 
   private restoreDraft(): void {
@@ -172,7 +186,7 @@ export class EntryEditor implements Unsaved {
       ...typed, subject, isPutBack,
       item: this.matchItem(typed),
       address: this.entry.address,
-      seen: seen ?? session.asSeenOnPage(this.shown.seen),
+      seen: seen ?? session.asSeenOnPage((this.isUnseen ? this.known : this.shown).seen),
       id: drawEditId(),
       title: `${label}: ${fields.title}`,
       page: currentPath(),
@@ -302,6 +316,7 @@ export class EntryEditor implements Unsaved {
     this.question = undefined;
     this.isOpen = false;
     this.showLatest();
+    this.takeAsKnown();
     this.tell(message);
   }
 
