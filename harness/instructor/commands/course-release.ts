@@ -22,7 +22,7 @@ type ReleaseOptions =
 export async function courseReleaseCommand(
   labs: readonly string[], options: ReleaseOptions,
 ): Promise<void> {
-  const {folder, studentKitFolder, policy, settings: {handout = {}}} = openCourse(options);
+  const {folder, studentKitFolder, policy, settings: {handout = {}, moodle}} = openCourse(options);
   if (labs.length === 0 && listReleases(studentKitFolder).length === 0) {
     throw new WrongUse('nothing is released yet: name the first labs, as in course release 1-2');
   }
@@ -35,6 +35,7 @@ export async function courseReleaseCommand(
   }, {
     policy, pages: new OwnPages(folder), skeleton: new OwnSkeleton(folder),
     localFolder: localFolderOf(folder), expectsHunts: handout.hunts === true,
+    hasMoodle: moodle !== undefined,
     writeCommand: advised => writeCourseRelease(options, advised),
   });
 }

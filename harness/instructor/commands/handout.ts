@@ -68,6 +68,8 @@ interface ReleasingCourse extends CourseText, Pick<Releasing, 'writeCommand'> {
   readonly skeleton: OwnSkeleton;
   /** True if the course has the setting `handout.hunts`. */
   readonly expectsHunts: boolean;
+  /** True if a fetch from Moodle may give a lab a due date that the policy lacks. */
+  readonly hasMoodle: boolean;
 }
 
 /** A course's folder may also lie inside the kit. */
@@ -104,7 +106,8 @@ export async function handOut(options: HandoutOptions, course?: ReleasingCourse)
     }
     if (policy !== undefined) choice = await withCourse(choice, policy, {out, extent});
     printChoice(choice, asked);
-    for (const note of [...notesOnHunts(choice, course), ...textNotes]) print(`  ${note}`);
+    const notes = [...notesOnDates(choice, course), ...notesOnHunts(choice, course), ...textNotes];
+    for (const note of notes) print(`  ${note}`);
     if (course) await confirmGivenCode(choice, {...course, released, isAgreed: !!options.yes});
     await build(building, choice, extent);
     if (course) recordInCourse(course, choice);
@@ -168,6 +171,17 @@ function printChoice(choice: Choice, asked: AskedChoice): void {
   }
   const recoverable = describeRecoverable(choice);
   if (recoverable !== undefined) print(`  ${recoverable}`);
+}
+
+function notesOnDates(choice: Choice, course: ReleasingCourse | undefined): readonly string[] {
+  const undated = choice.labs.filter(({number}) => {
+    const {points = 0, due} = choice.course?.[number] ?? {};
+    return points > 0 && due === undefined;
+  });
+  if (course?.hasMoodle !== true || undated.length === 0) return [];
+  return [`no due date or late rule in the copy: ${nameLabs(undated)}. A fetch still takes ` +
+    `Moodle's date. To show both, set labs.${undated[0]!.number}.due in course.json, and release ` +
+    'again'];
 }
 
 /** An instructor who has asked for hunts before may expect them in a new lab too. */

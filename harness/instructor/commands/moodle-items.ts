@@ -13,6 +13,7 @@ import type {Grade, OwnDueDate} from '../model/grade';
 import {lateRuleInWords} from '../model/late-rule';
 import {momentInWords} from '../model/lateness';
 import {dueDatesIn} from '../model/policy';
+import {findClassDate, isSameMinute} from '../points/class-date';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
 import type {Doubt} from '../points/confirmations';
@@ -97,7 +98,7 @@ class WorksheetCheck {
     if (commonest === undefined || others.length > 0) return [];
     const own = dueDatesIn(this.grades.run.policy, this.lab);
     if (own.length === 0 || own.some(date => isSameMinute(date, commonest))) return [];
-    const forWhom = this.newest.fetched === undefined ? ' for most students' : '';
+    const forWhom = this.newest.fetched?.dueAt === commonest ? '' : ' for most students';
     return this.confirmable({
       text: `In Moodle, lab ${this.lab} is due ${momentInWords(commonest)}${forWhom}, ` +
         `but the course's date counts: ${momentInWords(own[0]!)}`,
@@ -106,12 +107,11 @@ class WorksheetCheck {
     }, {kind: 'moodle', facts: ['other date', commonest, own]});
   }
 
-  /** The assignment's date includes the login's own override, so it needs a student who has it. */
   private listClassDates(): readonly string[] {
-    const {fetched, entries, commonestDates} = this.newest;
+    const {fetched, commonestDates} = this.newest;
     if (fetched === undefined) return commonestDates;
-    const {dueAt} = fetched;
-    return dueAt !== null && entries.some(entry => entry.fetched!.dueAt === dueAt) ? [dueAt] : [];
+    const dueAt = findClassDate(this.newest, this.grades.run.policy.labs[this.lab]?.due);
+    return dueAt === null ? [] : [dueAt];
   }
 
   private findUnread(): readonly Item[] {
@@ -286,9 +286,4 @@ class WorksheetCheck {
 
 function describeTime({entry: {submittedAt}}: GradedRow): string | undefined {
   return submittedAt && `handed in ${momentInWords(submittedAt)}`;
-}
-
-function isSameMinute(one: string, other: string): boolean {
-  const minuteOf = (moment: string): number => Math.floor(Date.parse(moment) / MINUTE_MS);
-  return minuteOf(one) === minuteOf(other);
 }

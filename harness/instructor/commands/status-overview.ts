@@ -123,7 +123,7 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     const {number} = lab;
     const release = releases.find(({labs}) => labs.includes(number));
     if (worthOf(policy, lab) === 0 && release === undefined) return [];
-    const due = policy.labs[number]?.due;
+    const due = policy.labs[number]?.due ?? grades.run.policy.labs[number]?.due;
     const byState = countsByLab.get(number);
     const counts = [
       byState?.get('graded'),

@@ -99,7 +99,9 @@ function readLines(table: Table, what: string): readonly ExportLine[] {
     const name = student.id ?? student.email ?? accounts[0] ?? student.name;
     if (isTitleRow(table, row, what)) return;
     if (name === undefined || isCanvas && isCanvasOwn(student)) return;
-    const key = student.canvasId ?? plainKey(name);
+    // Where Moodle shows no e-mails, only its numbers tell two namesakes apart.
+    const number = name === student.name ? student.moodleId : undefined;
+    const key = student.canvasId ?? plainKey(number === undefined ? name : `${name} ${number}`);
     const known = lines.get(key);
     if (!firstById.has(name)) firstById.set(name, {student, line});
     // Canvas's own numbers keep two lines apart, even if their ids have become equal.

@@ -220,15 +220,17 @@ function keysOfEach(sighting: Sighting): readonly Keys[] {
   }));
 }
 
-/** The keys of the addresses that a list gives to students with different ids. */
+/** The keys of the addresses that a list gives to students with different ids or Moodle numbers. */
 export function sharedAddressKeys(students: readonly Student[]): readonly string[] {
-  const idByAddress = new Map<string, string>();
+  const firstByAddress = new Map<string, string>();
   return students.flatMap(student => {
     const keys = certainKeysOf(student);
-    const [address, id] = ['email ', 'id '].map(kind => keys.find(key => key.startsWith(kind)));
-    if (address === undefined || id === undefined) return [];
-    if (!idByAddress.has(address)) idByAddress.set(address, id);
-    return idByAddress.get(address) === id ? [] : [address];
+    const findKey = (kind: string): string | undefined => keys.find(key => key.startsWith(kind));
+    const address = findKey('email ');
+    const kind = ['id ', 'moodle '].find(findKey);
+    if (address === undefined || kind === undefined) return [];
+    const own = findKey(kind)!;
+    return firstByAddress.getOrInsert(kind + address, own) === own ? [] : [address];
   });
 }
 

@@ -13,6 +13,7 @@ import {NEVER_DUE} from '../model/due-day';
 import type {Policy} from '../model/policy';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
+import {findClassDate, hasWorkBefore} from './class-date';
 import {hashFacts} from './confirmations';
 import {listOwnGroups} from './moved-members';
 
@@ -42,7 +43,7 @@ export function findMoodleDate(acts: readonly ActLine[], lab: number): MoodleDat
   const fetches = listFetches(acts, lab);
   const newest = fetches.at(-1);
   if (newest === undefined) return undefined;
-  const {dueAt} = newest.fetched!;
+  const dueAt = findClassDate(newest);
   const dates =
     dueAt === null ? newest.entries.flatMap(({fetched}) => fetched!.dueAt ?? []) : [dueAt];
   if (dates.length === 0) return undefined;
@@ -55,8 +56,7 @@ export function findMoodleDate(acts: readonly ActLine[], lab: number): MoodleDat
   if (gradings.some(({schema}) => schema < TAKING_SCHEMA)) return {...date, doubt: 'earlier kit'};
   // A course that was restored in Moodle may still have last year's dates.
   const dueMs = Math.max(...dates.map(Date.parse));
-  const hasPunctualWork = fetches.some(({entries}) => entries.some(({fetched}) =>
-    fetched!.attempts.some(({at}) => Date.parse(at) <= dueMs)));
+  const hasPunctualWork = fetches.some(record => hasWorkBefore(record, dueMs));
   return hasPunctualWork ? date : {...date, doubt: 'nobody punctual'};
 }
 
@@ -77,10 +77,12 @@ export function withMoodleDates(policy: Policy, acts: readonly ActLine[]): Polic
  * so hers stays as it was once she has left the group whose work she owns.
  */
 export function findFetchedDates(
-  acts: readonly ActLine[], people: People, lab: number,
+  acts: readonly ActLine[], people: People, lab: number, policy: Policy,
 ): ReadonlyMap<Person, FetchedDates> {
   const datesByPerson = new Map<Person, FetchedDates>();
-  for (const {entries, fetched: assignment} of listFetches(acts, lab)) {
+  for (const record of listFetches(acts, lab)) {
+    const {entries, fetched: assignment} = record;
+    const classDate = findClassDate(record, policy.labs[lab]?.due);
     for (const {who, fetched} of entries) {
       const {dueAt, extendedTo, group} = fetched!;
       if (dueAt === undefined) continue;
@@ -88,7 +90,7 @@ export function findFetchedDates(
         const earlier = datesByPerson.get(person);
         const ownGroups = listOwnGroups(person, assignment!.assignment, people);
         const hasMoved = earlier && ownGroups.length > 0 && !ownGroups.includes(group);
-        const today = dueAt === assignment!.dueAt ? undefined : dueAt ?? NEVER_DUE;
+        const today = dueAt === classDate ? undefined : dueAt ?? NEVER_DUE;
         const override = hasMoved ? earlier.override : today;
         datesByPerson.set(person, definedFields({override, extendedTo}));
       }

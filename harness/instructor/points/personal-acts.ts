@@ -51,7 +51,7 @@ export class PersonalActs {
     const datesByPerson = this.fetchedDatesByLab.getOrInsertComputed(lab, () => {
       const isDated = dueDatesIn(this.policy, lab).length > 0;
       const isInDoubt = !isDated && findMoodleDate(this.acts, lab)?.doubt !== undefined;
-      return isInDoubt ? new Map() : findFetchedDates(this.acts, this.people, lab);
+      return isInDoubt ? new Map() : findFetchedDates(this.acts, this.people, lab, this.policy);
     });
     const dates = team.flatMap(person => datesByPerson.get(person) ?? []);
     const overrides = dates.flatMap(({override}) => override ?? []);

@@ -6,11 +6,13 @@ import {compactCourse} from '../../../harness/instructor/commands/course-compact
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {findAllItems} from '../../../harness/instructor/commands/course-reports';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {findAbsentees} from '../../../harness/instructor/commands/missing-work';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradebookPoints} from '../../../harness/instructor/model/grade';
 import {findCells} from '../../../harness/instructor/moodle/cells';
+import {flotilla} from '../cli/run-flotilla';
 import {printedBy, tickOnEachLook} from '../course-folder/trial-course';
 import type {ConnectedCourse} from './connected-course';
 import {SoloMoodle, work} from './solo-moodle';
@@ -65,6 +67,23 @@ describe('a fetch from Moodle', () => {
     expect(trial.read('results/journal.jsonl')).to.not.match(/Lovelace|new@|"moodleId":"11"/);
   });
 
+  for (const [what, name, email] of [
+    ['name', 'Ada Lovelace', undefined], ['e-mail', 'Ben Lovelace', 'ada@uni.example'],
+  ] as const) {
+    it(`keeps two accounts with one ${what} apart by their numbers`, async () => {
+      Object.assign(users.ben, {fullname: name, email, attempts: [work(3, '15 13:00')]});
+      users.ada.email = email;
+      const lines = Object.values(users).map(({fullname, id}) => `${fullname},${id}\n`);
+      trial.write('course/students.csv', `name,Moodle id\n${lines.join('')}`);
+      await trial.fetch(1);
+      const cells =
+        grades().grades.map(one => `${one.student!.moodleId} ${gradebookPoints(one, 1)}`);
+      expect(cells).to.have.members(['11 8', '12 3', '13 8', '14 8']);
+      // Only moodle.csv needs an e-mail.
+      expect(items().filter(({file}) => file === undefined)).to.deep.equal([]);
+    });
+  }
+
   it('says that a class list with only ID numbers needs e-mails', async () => {
     trial.write('course/students.csv', 'name,id\nAda Lovelace,26001\nBen Moog,26002\n');
     expect(await trial.fetch(1)).to.include('add their e-mails');
@@ -77,6 +96,32 @@ describe('a fetch from Moodle', () => {
     await trial.fetch(1);
     expect(points()).to.deep.equal({ada: 6, ben: 8, cleo: 8, dan: 8});
     expect(texts()).to.equal('');
+  });
+
+  it('counts the override of a group that the login is in', async () => {
+    for (const user of Object.values(users)) user.attempts = [work(8, '18 12:00')];
+    moodle.loginOverride = users.ada.override = users.ben.override = '19 23:59';
+    await trial.fetch(1);
+    expect(points()).to.deep.equal({ada: 8, ben: 8, cleo: 6, dan: 6});
+    expect(texts()).to.equal('');
+  });
+
+  it('keeps the course\'s date if the login has an override of its own', async () => {
+    moodle.due = '13 23:59';
+    moodle.loginOverride = '25 23:59';
+    await trial.fetch(1);
+    expect(points()).to.deep.equal({ada: 8, ben: 8, cleo: 8, dan: 8});
+    expect(texts()).to.match(/lab 1 is due .*13.* for most students, but the course's date/);
+  });
+
+  it('advises no download, worksheet or --at', async () => {
+    trial.write('course/students.csv', trial.read('students.csv').replace(/Dan.*\n/, ''));
+    users.ada.attempts = [work(3, '15 12:00'), work(8, '25 12:00')];
+    const printed = await trial.fetch(1);
+    const kinds = items().map(({kind}) => kind);
+    expect(kinds).to.include.members(['unknown-sender', 'other-attempt']);
+    expect([printed, texts(), ...kinds.flatMap(kind => statusLines(trial.open(), kind))].join('\n'))
+      .to.not.match(/worksheet|DOWNLOAD|--moodle|--at/);
   });
 
   it('counts an earlier override or none, and extensions on top, until they go', async () => {
@@ -190,6 +235,24 @@ describe('a fetch from Moodle', () => {
       moodle.due = '12 23:59';
       await trial.fetch(1);
       expect(texts()).to.include('nobody handed in before it');
+    });
+
+    it('shows Moodle\'s date in the status, and says that a release lacks it', async () => {
+      await trial.fetch(1);
+      expect(statusLines(trial.open()).join('\n')).to.match(/^ *1 log .*23:59/m);
+      const {out} = flotilla(['course', 'release', '1', '--no-proof', '--course', trial.folder]);
+      expect(out).to.include('no due date or late rule in the copy: lab 1');
+    });
+
+    it('lets no override of the login vouch for last year\'s date', async () => {
+      moodle.due = '01 23:59';
+      moodle.loginOverride = '19 23:59';
+      for (const override of [undefined, moodle.loginOverride]) {
+        users.ada.override = override;
+        await trial.fetch(1);
+        expect(points()).to.deep.equal({ada: 8, ben: 8, cleo: 8, dan: undefined});
+        expect(texts()).to.include('nobody handed in before it');
+      }
     });
 
     it('counts overrides where the assignment has no date either', async () => {

@@ -36,6 +36,8 @@ function toSeconds(time = ''): number {
 
 export class SoloMoodle extends RecordedMoodle {
   due = '16 23:59';
+  /** Moodle gives the override of the login that asks as the assignment's date. */
+  loginOverride: string | undefined;
   /** Everybody begins with punctual work that earns 8 points. */
   readonly users = Object.fromEntries(Object.entries(NAMES).map(([login, fullname], place) => {
     const email = `${login}@uni.example`;
@@ -73,7 +75,8 @@ export class SoloMoodle extends RecordedMoodle {
     const ofAssignment = (field: string, items: object[]) => ({assignments: [{[field]: items}]});
     const answers: Record<string, () => unknown> = {
       mod_assign_get_assignments: () => ({courses: [{assignments: [{
-        id: 7, cmid: 7, name: 'Lab 1', duedate: toSeconds(this.due), grade: 10, teamsubmission: 0,
+        id: 7, cmid: 7, name: 'Lab 1', duedate: toSeconds(this.loginOverride ?? this.due),
+        grade: 10, teamsubmission: 0,
         blindmarking: 0, revealidentities: 0, attemptreopenmethod: 'manual', maxattempts: 3,
         markingworkflow: 0, configs: [],
       }]}]}),

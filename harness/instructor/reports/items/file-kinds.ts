@@ -6,6 +6,7 @@
 import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
+const KEEP_MARK = 'If a mark is right, record it with: course adjust STUDENT {lab} POINTS REASON';
 const REFRESH = 'Then run course report with a new export or worksheet.';
 
 export const FILE_KINDS = {
@@ -13,13 +14,14 @@ export const FILE_KINDS = {
     headline: 'a part of the download may be misread',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The grading warned about the download, its roster or its worksheet. For ' +
+    explanation: 'The grading warned about the download, or about a list that came with it. For ' +
       'example, it skipped a file, or could not read a date. The work or the date may be any ' +
       'student\'s, so the whole lab waits.',
     choices: [
       'Correct what the warning names, and run again: course grade {lab} DOWNLOAD',
       'If you graded the wrong download, find it with course history, and run: course undo NUMBER',
     ],
+    fetchChoices: ['Correct what the warning names, and run again: course grade {lab}'],
     confirmIf: 'nothing that the warning names should count',
     example: 'The folder for lab 1 has a loose file, "s103 log.ts", which the kit skips. You ' +
       'move it to s103/log.ts, and grade the folder again. Dan gets his 8 points.',
@@ -165,8 +167,8 @@ export const FILE_KINDS = {
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'These students have more points than the lab or the column is worth. That may ' +
-      'be a bonus, or a mark that was entered twice. Moodle skips such a grade in a worksheet, ' +
-      'and refuses all of moodle.csv for it.',
+      'be a bonus, or a mark that was entered twice. Moodle takes no such grade, and refuses ' +
+      'all of moodle.csv for it.',
     choices: [
       'If the points are too high, correct the marks in: course open {lab}',
       'Or take points off with: course adjust STUDENT {lab} -2 REASON',
@@ -209,14 +211,15 @@ export const FILE_KINDS = {
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'After the upload, these cells would still differ from totals.csv. The kit ' +
-      'never clears somebody else\'s mark or excuse, or the marks of a student who has left. ' +
-      'Moodle\'s worksheet cannot clear a grade at all.',
+      'never clears somebody else\'s mark or excuse, or the marks of a student who has left.',
     choices: [
       'If a mark is wrong, clear it on the platform. Then run course report with a new export or ' +
-        'worksheet, or course upload if you use that.',
-      'If a mark is right, record it with: course adjust STUDENT {lab} POINTS REASON',
+        'worksheet, or course upload if you use that. A worksheet cannot clear a grade.',
+      KEEP_MARK,
       'If an excuse is right, run: course excuse STUDENT {lab}',
     ],
+    fetchChoices:
+      ['If a mark is wrong, clear it in Moodle, and run: course upload {lab}', KEEP_MARK],
     confirmIf: 'the platform should keep these marks',
     example: 'You excused Eve from lab 1 in Canvas, which shows EX. The kit counts the lab ' +
       'against her until you run course excuse eve 1.',

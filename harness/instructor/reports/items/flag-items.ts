@@ -4,12 +4,14 @@
  * Promises: no item quotes an anonymous submission, so the class page may show all of it.
  * Read next: ../html/flags.ts.
  */
+import {isFetched} from '../../journal/worksheets';
 import {oneLine} from '../../model/plain-text';
 import type {ClassGrades} from '../../points/class-grades';
 import {flagsForStaff, gradeForStaff} from '../anonymous-view';
 import {findOpenFlags, flagTitle} from '../html/flags';
 import type {FlaggedSubject, FlagKind} from '../html/flags';
 import {withJoinedLabs} from './changed-students';
+import {namedLabs} from './item';
 import type {Item} from './item';
 import type {ItemKind} from './kinds';
 import {listingItem, withTeam} from './make';
@@ -51,7 +53,13 @@ const FAULTS: Readonly<Record<FlagKind, Fault>> = {
 
 /** Returns all that lists show: these items and those of the flags, with their joined labs. */
 export function completeItems(items: readonly Item[], grades: ClassGrades): readonly Item[] {
-  return withJoinedLabs([...items, ...findFlagItems(grades)], grades);
+  const fetchedLabs = grades.labs.map(({lab}) => lab).filter(lab => isFetched(grades.acts, lab));
+  return withJoinedLabs([...items, ...findFlagItems(grades)], grades).map(item => {
+    const labs = namedLabs(item.labs);
+    const isOfFetch =
+      item.file === undefined && labs.length > 0 && labs.every(lab => fetchedLabs.includes(lab));
+    return isOfFetch ? {...item, isOfFetch} : item;
+  });
 }
 
 export function findFlagItems(grades: ClassGrades): readonly Item[] {

@@ -36,6 +36,8 @@ export interface Item {
   readonly page?: string;
   /** It cannot change a grade in this course, although its kind usually can. */
   readonly isHarmless?: true;
+  /** All its labs were last fetched from Moodle. flag-items.ts adds this. */
+  readonly isOfFetch?: true;
   /** Every command that changes a course prints it, and does not only count it. */
   readonly isRepeated?: true;
   /** No student wrote a word of its text, so pages show it for anonymous submissions too. */

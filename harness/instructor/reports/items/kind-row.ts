@@ -20,6 +20,8 @@ export interface KindRow {
   readonly explanation: string;
   /** Each is one way to settle the item, and the likeliest comes first. They may have {lab}. */
   readonly choices: readonly string[];
+  /** These replace `choices` where the kit has fetched from Moodle, so staff have no download. */
+  readonly fetchChoices?: readonly string[];
   /** It completes "If …, run: course confirm CODE", for an item that has a code. */
   readonly confirmIf?: string;
   /** The manual tells this case of one named student or file, with real numbers. */

@@ -6,6 +6,12 @@
 import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
+const ADD_SENDER =
+  'If the sender has joined the class, add her to students.csv, and run: course report';
+const WITHDRAW_UPLOAD = 'If the upload should count for nobody, run: course withdraw NAME {lab}';
+const GIVE_MOODLE_KEY = 'If she is in students.csv, give her line the e-mail that Moodle has, or ' +
+  'her number there in a column "Moodle id". Then run: course grade {lab}';
+
 export const PEOPLE_KINDS = {
   'record': {
     headline: 'the course\'s files are damaged or not merged',
@@ -109,9 +115,9 @@ export const PEOPLE_KINDS = {
       'If it is from a student in the class, write a roster.csv with the columns file and id, ' +
         'and a line for the upload. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
       'For a download from Moodle, you can give its grading worksheet with --moodle instead.',
-      'If the sender has joined the class, add her to students.csv, and run: course report',
-      'If the upload should count for nobody, run: course withdraw NAME {lab}',
+      ADD_SENDER, WITHDRAW_UPLOAD,
     ],
+    fetchChoices: [ADD_SENDER, GIVE_MOODLE_KEY, WITHDRAW_UPLOAD],
     confirmIf: 'it is from the student who is named above',
     example: 'Eve uploads lab 1 as "homework", and earns 8. She has no points until a roster has ' +
       'the line "homework,s104".',
@@ -128,6 +134,7 @@ export const PEOPLE_KINDS = {
         'for the upload. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
       'For a download from Moodle, you can give its grading worksheet with --moodle instead.',
     ],
+    fetchChoices: [GIVE_MOODLE_KEY],
     confirmIf: 'each upload is from the student beside it',
     example: 'An upload called "anna-lee" counts for the two students with the logins anna and ' +
       'lee. But it may be from Anna Lee, who is in the class too.',

@@ -60,7 +60,8 @@ export function listChoices(kind: ItemKind, items: readonly Item[]): readonly st
   const topics = new Set(items.map(({topic}) => topic));
   const topic = topics.size === 1 ? items[0]!.topic : undefined;
   const labs = joinLabs(items.map(item => item.labs));
-  return ITEM_KINDS[kind].choices
+  const {choices, fetchChoices = choices} = ITEM_KINDS[kind];
+  return (items.length > 0 && items.every(({isOfFetch}) => isOfFetch) ? fetchChoices : choices)
     .map(choice => fillRow(choice, {kind, labs, ...topic !== undefined && {topic}}));
 }
 

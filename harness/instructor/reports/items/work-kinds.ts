@@ -6,6 +6,8 @@
 import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
+const WITHDRAW_ONE = 'If a submission should not count, take it out: course withdraw STUDENT ' +
+  '{lab} CHECKSUM. The student\'s page shows the checksums.';
 const GRADE_ONE = 'course grade {lab} FOLDER --at TIME. Name the folder after the student\'s id';
 const REPAIR = `grade it with a time just after the original's: ${GRADE_ONE}`;
 const OPEN = 'course open {lab}';
@@ -118,12 +120,13 @@ export const WORK_KINDS = {
     explanation: 'These students or their partners have several submissions in one lab, and only ' +
       'one counts. Another one would give other points, so check that the right one counts.',
     choices: [
-      'If a submission should not count, take it out: course withdraw STUDENT {lab} CHECKSUM. ' +
-        'The student\'s page shows the checksums.',
+      WITHDRAW_ONE,
       `If a time is wrong, grade those files again: ${GRADE_ONE}.`,
       'If one partner\'s upload is meant for both, grade it in a folder that has both ids as its ' +
         'name, such as s1+s2.',
     ],
+    fetchChoices:
+      [WITHDRAW_ONE, 'If a late submission should count, run: course extend STUDENT {lab} DATE'],
     confirmIf: 'the right submission counts',
     example: 'Ada uploads her team\'s work, which earns 8 points. An hour later her partner Ben ' +
       'uploads an old copy, which earns 3. The later one counts until you withdraw it.',
