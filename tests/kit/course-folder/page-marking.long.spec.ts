@@ -348,12 +348,12 @@ describe('marking on the page', () => {
     opened = await OpenedCourse.start(trial.folder);
     await open('lab-1.html');
     expect(incidents).to.deep.equal(['beforeunload']);
-    await sees(page, 'from another submission');
+    await sees(page, 'a mark was given on another submission');
     await page.getByText('What changed in the code').click();
     await sees(page.locator('ins'), 'repaired');
     await page.getByRole('group', {name: 'To settle: Ben'}).getByRole('button').last().click();
     await page.getByRole('columnheader', {name: 'Final'}).waitFor({state: 'detached'});
-    expect(await page.getByText('from another submission').count()).to.equal(0);
+    expect(await page.getByText('on another submission').count()).to.equal(0);
     expect(gradeOfStudent(trial, 's101').adjustments ?? []).to.deep.equal([]);
 
     await page.locator('.toolbar').getByText('1 unsaved text').click();
