@@ -18,6 +18,7 @@ import {placeComments} from './comment-anchors';
 import {describeDispute, describeMark} from './marking-words';
 import {findOutdatedMark} from './outdated-marks';
 import {findPersonalMarkFault} from './personal-marks';
+import {makeLineId} from './repeated-lines';
 import {countingChecksum} from './sheet-students';
 
 export interface AdjustLine extends FoundStudent {
@@ -82,7 +83,8 @@ function addPoints(changes: Changes, target: Target, line: AdjustLine): readonly
   const needsLook = entry !== undefined && isOutdated(changes, entry);
   // A point for the whole class is no second look at this student's mark.
   const confirms = entry === undefined || needsLook && isFromList ? [] : listCountingIds(entry);
-  changes.add(target, {text: reason, points}, confirms);
+  const id = isFromList ? makeLineId(line, entry) : undefined;
+  changes.add(target, {text: reason, points}, confirms, id);
   if (!needsLook || isFromList) return [];
   const mark = describeMark(changes.grades, entry);
   return [`This adds to an older mark, and settles it: ${mark}`];

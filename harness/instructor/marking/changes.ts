@@ -57,8 +57,10 @@ export class Changes {
   }
 
   /** Adds points to whatever an adjustment or a column has, so this never opens a dispute. */
-  add(target: Target, {text, points}: Content, confirms: readonly string[]): Change {
-    const added = {text, points, isAdded: true, ...confirms.length > 0 && {confirms}};
+  add(
+    target: Target, {text, points}: Content, confirms: readonly string[], id = newActId(),
+  ): Change {
+    const added = {id, text, points, isAdded: true, ...confirms.length > 0 && {confirms}};
     return this.push({...target, seen: []}, added);
   }
 

@@ -4,11 +4,16 @@
  * Promises: pure. A line that sets a column is no repeat, and neither is one that was undone.
  * Read next: adjust-entries.ts; commands/course-adjust.ts.
  */
+import crypto from 'node:crypto';
 import {oneLine} from '../model/plain-text';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
+import {listLineage} from '../points/entries';
+import type {Entry} from '../points/entries';
 import {signed} from '../reports/remarks';
 import type {AdjustLine} from './adjust-entries';
+
+const ID_LENGTH = 12;
 
 /** Only a list skips its repeats. A typed command counts again, with a warning. */
 export function skipRepeatedLines(
@@ -26,6 +31,20 @@ export function skipRepeatedLines(
   const warning = 'Warning: these students already had the same adjustment, and it now counts ' +
     `again: ${names}.`;
   return {fresh: lines, notes: [warning, 'If you did not mean that, run course undo.']};
+}
+
+/**
+ * Gives a list's line the same id in every clone, so that a merge counts it once.
+ *
+ * @param entry gets the points. If it has had this line before, the line needs another id.
+ */
+export function makeLineId({label, points: line}: AdjustLine, entry: Entry | undefined): string {
+  const taken = new Set(entry?.history.flatMap(listLineage));
+  for (let round = 0; ; round++) {
+    const facts = [label, line.column ?? line.lab, line.points, line.reason, round];
+    const id = crypto.hash('sha256', JSON.stringify(facts)).slice(0, ID_LENGTH);
+    if (!taken.has(id)) return id;
+  }
 }
 
 function isRepeated({person, points: line}: AdjustLine, {entries}: ClassGrades): boolean {

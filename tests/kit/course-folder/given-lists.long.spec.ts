@@ -9,7 +9,7 @@ import {fullStatus} from './status-text';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
-  gradeOfStudent, makeGradedTrial, readReviews, refusalOf, TrialSheet,
+  gradeOfStudent, makeGradedTrial, readReviews, REASON, refusalOf, TrialSheet,
 } from './trial-sheet';
 
 describe('a list', () => {
@@ -35,6 +35,15 @@ describe('a list', () => {
     await adjust('s100,-1,demo');
     await adjust('s100,-1,second demo');
     expect(adjustmentsOf('s100')).to.deep.equal([-1, -1]);
+  });
+
+  it('gives its points again after a sheet has removed them', async () => {
+    for (let round = 0; round < 2; round++) {
+      await adjust('s100,-1,demo');
+      expect(adjustmentsOf('s100')).to.deep.equal([-1]);
+      await (await TrialSheet.write(trial)).set('s100', {adjustment: '', [REASON]: ''}).give();
+      expect(adjustmentsOf('s100')).to.equal(undefined);
+    }
   });
 
   it('always sets a column, and adds to it once', async () => {

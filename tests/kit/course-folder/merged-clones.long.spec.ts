@@ -8,6 +8,7 @@ import {compactCourse} from '../../../harness/instructor/commands/course-compact
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {clearReports} from '../../../harness/instructor/reports/reports';
 import {fullStatus} from './status-text';
 import {emailOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
@@ -74,6 +75,22 @@ describe('a course in two clones', () => {
     }
     return printed;
   }
+
+  it('counts a list once that both have given, until both changes are undone', async () => {
+    const student = trial.write('list.csv', `email,points,reason\n${emailOf(0)},-1,no demo`);
+    const giveList = (): Promise<string> =>
+      printedBy(() => adjustPoints(trial.open(), {student, part: '1'}));
+    const countAdjustments = (): number =>
+      currentGrades(trial.open()).grades.flatMap(({adjustments = []}) => adjustments).length;
+    const counts = await mergeBothWays(giveList, giveList, async () => {
+      const merged = countAdjustments();
+      await undo();
+      const undone = countAdjustments();
+      await undo();
+      return [merged, undone, countAdjustments()].join();
+    });
+    expect(counts).to.deep.equal(['1,1,0', '1,1,0']);
+  });
 
   it('undoes a change that came after a colleague\'s edit', async () => {
     for (const printed of await mergeBothWays(editAndReport, adjust, undo)) {
