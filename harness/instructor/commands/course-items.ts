@@ -122,7 +122,8 @@ function findDamage(grades: ClassGrades): readonly Item[] {
 export function refuseOpenDamage(grades: ClassGrades): void {
   if (findDamage(grades).length === 0) return;
   throw new WrongUse('this would delete the lines of results/journal.jsonl that cannot be read ' +
-    `(${grades.journal!.damaged.join(', ')}). Settle them first: course status record`);
+    `(${grades.journal!.damaged.join(', ')}). Restore them or confirm their loss, and then ` +
+    'repeat this command. See: course status record');
 }
 
 function findUnmerged(course: CourseFolder): readonly Item[] {

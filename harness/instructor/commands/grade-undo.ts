@@ -113,7 +113,7 @@ export async function forgetIn(
     removeTraces(path.dirname(journal));
     return finishForgetting(results, forgotten, `${word} was forgotten before.`);
   }
-  const people = results.grades()?.people;
+  const {people, journal: {damaged = []} = {}} = results.grades() ?? {};
   const {label} = findStudent(people && widenPeople(people, word, journal), word);
   results.refuseRewriting?.();
   const question = `Remove all data of ${escapeControls(label)}? It cannot be undone.`;
@@ -121,8 +121,13 @@ export async function forgetIn(
     throw new WrongUse('nothing was removed');
   }
   results.recordEdits?.();
-  return adviseOnFailure(journal,
-    () => finishForgetting(results, forgetInResults(journal, word), `Forgot ${label}.`));
+  return adviseOnFailure(journal, () => {
+    const student = forgetInResults(journal, word);
+    if (damaged.length > 0) {
+      print(`Removed the journal's lines that cannot be read: ${damaged.join(', ')}`);
+    }
+    return finishForgetting(results, student, `Forgot ${label}.`);
+  });
 }
 
 function readmitIn({journal, finish}: Results, word: string): void {

@@ -108,7 +108,7 @@ export class ForgottenFilter {
   /** Returns undefined if nothing of the line stays. @param text is the line in its file. */
   filterLine(line: JournalLine, text: Buffer): JournalLine | undefined {
     if (this.isEmpty) return line;
-    if (this.droppedLines.has(lineHash(text))) return undefined;
+    if (this.isDropped(text)) return undefined;
     switch (line.kind) {
       case 'act': return this.filterAct(line);
       case 'doubt': return this.filterDoubt(line);
@@ -121,6 +121,11 @@ export class ForgottenFilter {
       }
       default: return this.filterHandIn(line satisfies FoundLine | SeenLine);
     }
+  }
+
+  /** True if `forget` has removed this very line from a journal. */
+  isDropped(text: Buffer): boolean {
+    return this.droppedLines.has(lineHash(text));
   }
 
   private filterHandIn(line: FoundLine | SeenLine): JournalLine | undefined {

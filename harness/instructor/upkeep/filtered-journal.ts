@@ -13,11 +13,12 @@ import {lineHash, parseLine, testListsIn, wholeLinesIn} from '../journal/journal
 import {keptFolderBeside, readNamedChecksums} from '../journal/kept-files';
 import {withPackedMembers} from '../journal/packed-lines';
 import {fenced} from '../journal/rules-fence';
+import {isTestsLine} from '../journal/test-lists';
 import type {TestLists} from '../journal/test-lists';
 import {readFailureChecksums} from '../journal/unused-failures';
 import type {ForgottenFilter} from '../people/forgotten-filter';
 
-/** Yields the union of the journals' lines. A damaged line stays as it is. */
+/** Yields the union of the journals' lines. A damaged line stays unless `forget` removed it. */
 export function* filteredLines(
   journals: readonly string[], filter: ForgottenFilter,
 ): Generator<string> {
@@ -70,7 +71,8 @@ export function replaceJournal(journals: readonly string[], write: (draft: strin
 
 function filterText(text: Buffer, filter: ForgottenFilter, lists: TestLists): Buffer | undefined {
   const line = parseLine(String(text), lists);
-  if (line === undefined) return text;
+  // A list of tests names nobody, and a colleague's grading may still need it.
+  if (line === undefined) return !isTestsLine(text) && filter.isDropped(text) ? undefined : text;
   const kept = filter.filterLine(line, text);
   if (kept === undefined) return undefined;
   if (kept === line) return text;

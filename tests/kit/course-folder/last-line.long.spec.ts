@@ -64,4 +64,15 @@ describe('the last line of a course\'s journal', () => {
     expect(readReviews(trial)).to.deep.equal({s100: 1, s101: 2});
     expect(listDamage()).to.deep.equal([]);
   });
+
+  it('goes with a forgotten student if it was cut off, and no copy brings it back', async () => {
+    const torn = earlier + last.slice(0, -9);
+    save(JOURNAL, torn);
+    await printedBy(() => confirmItems(trial.open(), [listDamage()[0]!.code!]));
+    expect(await printedBy(() => forgetInCourse(trial.open(), 's100')))
+      .to.include(`cannot be read: ${torn.split('\n').length}`);
+    save('results/journal (conflicted copy).jsonl', torn);
+    await mark('s101', '2');
+    expect(trial.read(JOURNAL)).not.to.include('Lovelace');
+  });
 });
