@@ -19,7 +19,7 @@ import {wasWritten} from './row-key';
 import {hasLostLetters, KEEP} from './sheet-cells';
 import {
   findEarlierFile, findLastGiven, isAsWritten, isCurrentValue, isFromOtherCopy, isInherited,
-  isStartingValue, listEarlierCells, repeatsOtherCopy,
+  isNewInCopy, isStartingValue, listEarlierCells, repeatsOtherCopy,
 } from './sheet-copies';
 import type {ComparedCell, EarlierCell} from './sheet-copies';
 import {describeCell, formatCell, listCellEntries, mainCell, quoteCell} from './sheet-view';
@@ -86,18 +86,18 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   ]);
   const seen = given.filter(cell => cell.file.copy === copy || takenOver.has(cell));
   const describe = (cell: ComparedCell): string => describeGiven(grades, cell, copy);
-  const isOnlyRepeated = changed.length === 0 && !isColleagues;
+  const emptied = changed.filter(cell => !removed.includes(cell) && emptiesWritten(cell, copy))
+    .map(cell => `${describeCell(grades, cell)}: ${quoteCell(cell.cell, cell.current)}`);
   return {
-    changed, isOnlyRepeated,
-    // Without a record, a refused value would pass for an edit once the file has gained others.
-    repeated: !isOnlyRepeated || repeated.some(isRefusedValue) ? repeated : [],
+    changed, repeated,
+    isOnlyRepeated: changed.length === 0 && !isColleagues,
     earlierKeeps: given.filter(({cell}) => cell === KEEP),
     seenBySubject: Map.groupBy(seen, ({subject}) => subject),
     ambiguous: isAnswered ? [] : losing.map(describe),
     copy,
     notes: [
       ...repeated.flatMap(cell => noteOnRepeat(cell, grades) ?? []),
-      ...naming('Taken back', lacking.map(describe)),
+      ...naming('Taken back', [...lacking.map(describe), ...emptied]),
       ...naming('Replaced', replaced.filter(cell => losesText(cell, copy)).map(describe)),
       ...notesOnOtherCopies(missing, copy, comparison),
     ],
@@ -171,9 +171,10 @@ function describeGiven(grades: ClassGrades, cell: ComparedCell, copy: string | u
   return `${describeCell(grades, cell)}: ${quoteCell(cell.cell, value)}`;
 }
 
-/** An old comment needs no record, because sheet-edits.ts knows it by its text. */
-function isRefusedValue(cell: ComparedCell): boolean {
-  return cell.cell !== 'comment' && !isCurrentValue(cell);
+/** Only an edit can empty a cell that the sheet was written with, so this needs no question. */
+function emptiesWritten(cell: ComparedCell, copy: string | undefined): boolean {
+  return cell.value === '' && isNewInCopy(cell, copy) &&
+    wasWritten(cell.key, cell.cell, cell.current);
 }
 
 function noteOnRepeat(cell: ComparedCell, grades: ClassGrades): string | undefined {

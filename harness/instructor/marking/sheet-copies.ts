@@ -3,7 +3,7 @@
  *
  * The file may lack values that were given from its path. A correction removes those, and a copy
  * leaves them.
- * Promises: pure. Only the user can say which it is, so no value is taken back without an option.
+ * Promises: pure. Only the user can say which it is, so taking those back needs an option.
  * Read next: sheet-changes.ts.
  */
 import type {ActLine} from '../journal/acts';
@@ -36,18 +36,21 @@ export interface EarlierFile {
   readonly lacking: readonly ComparedCell[];
   /** The cells that it gave a value, and that now hold another one. */
   readonly replaced: readonly ComparedCell[];
-  /** The lacking cells, and the replaced comments that have lost a line. */
+  /** The lacking cells, and the replaced ones that are empty or have lost a comment's line. */
   readonly losing: readonly ComparedCell[];
 }
 
-/** The oldest comes first. */
+/** The oldest comes first. A repeated value is left out if the act that gave it was undone. */
 export function listEarlierCells(grades: ClassGrades, sheet: string): readonly EarlierCell[] {
-  return grades.acts.toSorted(compareActs).flatMap(act => {
+  const cells = grades.acts.toSorted(compareActs).flatMap(act => {
     const file = findGivenFile(act);
     if (file?.id !== sheet) return [];
     return file.cells.flatMap(cell =>
       grades.entries.findSubjects(cell).map(subject => ({...cell, subject, act, file})));
   });
+  const originals = Map.groupBy(cells.filter(({isRepeat}) => !isRepeat), ({subject}) => subject);
+  return cells.filter(({isRepeat, subject, cell, value}) => !isRepeat ||
+    originals.get(subject)?.some(original => original.cell === cell && original.value === value));
 }
 
 function findGivenFile(act: ActLine): GivenFile | undefined {
@@ -72,12 +75,12 @@ export function findEarlierFile(
     .filter(cell => !isRefilledReason(cell, copy, edited));
   const replaced = edited
     .filter(cell => !isAsWritten(cell) && !isCurrentValue(cell) && !isNewInCopy(cell, copy));
-  const losing = [...lacking, ...replaced.filter(cell => losesComment(cell, copy))];
+  const losing = [...lacking, ...replaced.filter(cell => losesValue(cell, copy))];
   return {copy, lacking, replaced, losing};
 }
 
-function losesComment(cell: ComparedCell, copy: string): boolean {
-  if (cell.cell !== 'comment') return false;
+function losesValue(cell: ComparedCell, copy: string): boolean {
+  if (cell.cell !== 'comment') return cell.value === '';
   return findLastGiven(cell, copy)!.value.split('\n').some(line => !cell.value.includes(line));
 }
 

@@ -68,7 +68,8 @@ export class CopiesModel {
   }
 
   mayAsk(file: GivenFile): boolean {
-    return CELLS.some(cell => this.lacksEditFromPath(file, cell));
+    return CELLS.some(cell =>
+      this.lacksEditFromPath(file, cell) || this.emptiesEditFromPath(file, cell));
   }
 
   allowedValues(file: GivenFile, cell: Cell): readonly string[] {
@@ -117,6 +118,11 @@ export class CopiesModel {
 
   private lacksEditFromPath(file: GivenFile, cell: Cell): boolean {
     return !isEdited(file, cell) && this.givenAtPath(file).some(other => isEdited(other, cell));
+  }
+
+  private emptiesEditFromPath(file: GivenFile, cell: Cell): boolean {
+    return file.values.get(cell) === '' &&
+      this.givenAtPath(file).some(other => isEdited(other, cell) && other.values.get(cell) !== '');
   }
 
   private isPathShared(file: GivenFile): boolean {

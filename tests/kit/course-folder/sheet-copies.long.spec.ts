@@ -2,6 +2,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {historyIn} from '../../../harness/instructor/upkeep/undo';
 import {fullStatus, fullStatusLines} from './status-text';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
@@ -79,10 +81,19 @@ describe('a sheet that lacks values which it has given', () => {
     expect(readReviews(trial)).to.deep.equal({s101: 3, s102: 1, s104: 0});
   });
 
-  it('asks nothing about a new sheet', async () => {
+  it('asks before it empties a value that it gave in place of the written one', async () => {
+    const fresh = await TrialSheet.write(trial);
+    await fresh.set('s100', {[REVIEW]: '2'}).give();
+    expect(await refusalOf(fresh.set('s100', {[REVIEW]: ''}).give())).to.include('(s100): 2');
+    await fresh.correct();
+    expect(readReviews(trial)).to.deep.equal({s101: 3, s104: 0});
+  });
+
+  it('asks nothing about a new sheet, and lists what that takes back', async () => {
     const fresh = await TrialSheet.write(trial);
     for (const id of Object.keys(MARKS)) fresh.set(id, {[REVIEW]: ''});
-    await fresh.set('s102', {[REVIEW]: '1'}).give();
+    expect(await fresh.set('mistake', {comment: ''}).set('s102', {[REVIEW]: '1'}).give())
+      .to.match(/Taken back.*Count from 1.*\(s100\): 5.*\(s101\): 3/);
     expect(readReviews(trial)).to.deep.equal({s102: 1});
   });
 
@@ -113,6 +124,25 @@ describe('a sheet that lacks values which it has given', () => {
     for (const id of ['s100', 's101', 's102', 's103', 's104']) other.set(id, {comment: 'Tidy.'});
     await other.set('s102', {[REVIEW]: '1'}).give();
     expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2, s102: 1});
+  });
+
+  it('never counts a value that it has only repeated, once that is corrected', async () => {
+    const other = sheet.copyTo('kim.csv');
+    expect(await other.give()).to.include('Nothing is new');
+    await sheet.set('s100', {[REVIEW]: '2'}).give();
+    for (const id of ['s100', 's101', 's102', 's103', 's104']) other.set(id, {comment: 'Tidy.'});
+    await other.give();
+    expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2});
+  });
+
+  it('gives the values that it has only repeated, once their change is undone', async () => {
+    const other = sheet.copyTo('kim.csv');
+    const {number} = historyIn(trial.at('course/results/journal.jsonl')).at(-1)!;
+    await other.give();
+    await printedBy(() => undoInCourse(trial.open(), number));
+    expect(readReviews(trial)).to.deep.equal({});
+    await other.give();
+    expect(readReviews(trial)).to.deep.equal(MARKS);
   });
 
   it('asks nothing if an adjustment was emptied, and refilled with its old reason', async () => {
