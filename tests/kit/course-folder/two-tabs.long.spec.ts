@@ -287,8 +287,7 @@ describe('a key on the marking page, with a colleague in another tab,', () => {
       saved.set('Cleo', address, {value: '3', reason: 'Looked'});
       const field = entry(mine, title).locator('input').first();
       await refresh(mine);
-      await mine.waitForFunction(input => (input as unknown as {value: string}).value !== '',
-        await field.elementHandle());
+      while (await field.inputValue() === '') await mine.waitForTimeout(20);
       await mine.keyboard.type(`${key}4\n`);
       await bar(mine).getByText(/Saved\.|Not saved/).waitFor();
       expect(Number(saved.read('Cleo', address))).to.equal(3);
