@@ -50,9 +50,13 @@ export class Connection {
     setUpNetwork(root);
   }
 
+  get isPaused(): boolean {
+    return this.pauses.size > 0;
+  }
+
   /** It posts once. @throws PassingFailure */
   async post(address: string, body: URLSearchParams | FormData): Promise<Reply> {
-    while (this.pauses.size > 0) await Promise.all(this.pauses);
+    while (this.isPaused) await Promise.all(this.pauses);
     try {
       const response = await fetch(address, {method: 'POST', body, redirect: 'manual'});
       const {status, headers} = response;
@@ -82,11 +86,16 @@ export class Connection {
     }
   }
 
+  /** Waits as long as the site has asked. Beyond the limit it throws a plain WrongUse. */
+  async waitAfter({pauseSeconds = 0, message}: PassingFailure): Promise<void> {
+    if (pauseSeconds > WAITING_SECONDS_MAX) throw new WrongUse(message);
+    await this.pause(pauseSeconds);
+  }
+
   /** No request begins during this time. */
   async pause(seconds: number): Promise<void> {
     if (seconds > 0) progress.show(`Moodle is busy. Asking again in ${seconds} s`);
-    const pause = timers.setTimeout(Math.min(seconds, WAITING_SECONDS_MAX) * 1000)
-      .then(() => void this.pauses.delete(pause));
+    const pause = timers.setTimeout(seconds * 1000).then(() => void this.pauses.delete(pause));
     this.pauses.add(pause);
     await pause;
   }

@@ -67,6 +67,7 @@ export interface UploadSource {
 const NO_GRADE = -1;
 const NEWEST_ATTEMPT = -1;
 const HTML_FORMAT = 1;
+const JUST_SAVED = 'somebody has just saved there, so run this command again';
 
 /** All methods throw WrongUse. */
 export class LabUpload {
@@ -151,10 +152,13 @@ export class LabUpload {
 
   private async saveIfUntouched(row: Row, area: number): Promise<Row> {
     const {participant, points, holding} = row;
-    // A large class takes minutes, while tutors mark on.
-    if (await readStamp(this.assignment, participant, this.gradeList) !== holding.stamp) {
-      return {...row, step: leaveAlone('somebody has just saved there, so run this command again')};
-    }
+    const {connection} = this.assignment.site;
+    // A large class takes minutes, while tutors mark on. Another request's pause can take as long.
+    do {
+      if (await readStamp(this.assignment, participant, this.gradeList) !== holding.stamp) {
+        return {...row, step: leaveAlone(JUST_SAVED)};
+      }
+    } while (connection.isPaused);
     try {
       if (points === undefined && holding.isOfEarlierAttempt) {
         // Moodle ignores the clearing of an attempt that has no grade, and keeps the gradebook's.
@@ -164,7 +168,7 @@ export class LabUpload {
       return row;
     } catch (error) {
       if (!(error instanceof PassingFailure) || error.wasTurnedAway) throw error;
-      await this.assignment.site.connection.pause(error.pauseSeconds ?? 0);
+      await connection.waitAfter(error);
       return {...row, isUnanswered: true};
     }
   }

@@ -1,6 +1,7 @@
 /** An upload goes by the assignment's own grade, and gets past a busy site. */
 import {expect} from 'chai';
 import type {ServerResponse} from 'node:http';
+import timers from 'node:timers/promises';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
@@ -9,6 +10,7 @@ import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {Connection} from '../../../harness/instructor/moodle/connection';
+import {Site} from '../../../harness/instructor/moodle/site';
 import {progress} from '../../../harness/system/progress';
 import {printedBy} from '../course-folder/trial-course';
 import {ConnectedCourse, failureOf} from './connected-course';
@@ -181,6 +183,31 @@ describe('an upload to Moodle', () => {
     });
     expect(await trial.upload(1)).to.match(/eva.*somebody has just saved/);
     expect(listPoints()).to.deep.equal([6, 9, 6]);
+  });
+
+  it('keeps a mark that a tutor sets while another request\'s pause holds the save', async () => {
+    pauses.restore();
+    sinon.stub(timers, 'setTimeout').callsFake(() =>
+      timers.setImmediate().then(() => moodle.mark(eva, 9)));
+    const call = sinon.stub(Site.prototype, 'call');
+    let lookCount = 0;
+    call.callsFake(async function (this: Site, name, fields) {
+      const answer = await call.wrappedMethod.call(this, name, fields);
+      const isLook = name === 'mod_assign_get_submission_status' && fields?.['userid'] === eva;
+      if (isLook && ++lookCount === 2) void this.connection.pause(7);
+      return answer;
+    });
+    const printed = await trial.upload(1);
+    expect(listPoints()).to.deep.equal([6, 9, 6]);
+    expect(printed).to.match(/eva.*somebody has just saved/);
+  });
+
+  it('stops if the answer to a save asks for a pause of an hour', async () => {
+    failSaves(response => response.writeHead(503, {'retry-after': '3600'}).end());
+    expect(await failureOf(trial.upload(1))).to.match(/^WrongUse: .*again in 3600 seconds/);
+    expect(pauses.args).to.deep.equal([]);
+    await trial.upload(1);
+    expect(listPoints()).to.deep.equal([6, 6, 6]);
   });
 
   for (const hasWorkflow of [false, true]) {
