@@ -37,7 +37,9 @@ export function writeTakeOver(grade: Grade, {lab, points}: Mark): string | undef
   const lines = labLines(grade, lab).filter(({kind}) => kind !== 'floor');
   const difference = roundPoints(points - sumOfLines(lines));
   if (difference === 0) return undefined;
-  const word = grade.student?.id ?? grade.student?.email ?? grade.submission;
+  const {id, email, name} = grade.student ?? {};
+  // A partner's grade has a title such as 'otters (Eva Novak)', which no command takes.
+  const word = id ?? email ?? name ?? grade.submission;
   return `course adjust ${shellWord(oneLine(word))} ${lab} ${difference > 0 ? '+' : ''}${
     difference} "marked in Moodle"`;
 }

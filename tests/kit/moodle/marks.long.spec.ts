@@ -112,6 +112,22 @@ describe('an upload to Moodle', () => {
     expect(listMarkItems()).to.deep.equal([]);
   });
 
+  it('names a partner without an id or an e-mail so that the command finds her', async () => {
+    trial.remove();
+    trial = new ConnectedCourse(moodle.address);
+    trial.write('course/students.csv', 'name,Moodle id\nAda Lovelace,1\nEva Novak,2\n');
+    trial.write('course/teams.csv', 'name,team\nAda Lovelace,otters\nEva Novak,otters\n');
+    trial.edit({teams: {'1-2': 'teams.csv'}});
+    trial.handIn('lab1/otters', 6);
+    await trial.grade(1, 'lab1', {at: '2020-10-16 12:00'});
+    moodle.mark(eva, 4);
+    const [, student, points] = /course adjust "(.*)" 1 (\S+)/.exec(await trial.upload(1))!;
+    await printedBy(() =>
+      adjustPoints(trial.open(), {student: student!, part: '1', points, reason: 'x'}));
+    expect(await trial.upload(1)).to.match(/4, with a new page[^]*exit 0$/);
+    expect(listPoints()).to.deep.equal([6, 4, undefined]);
+  });
+
   it('ends that item when the mark is cleared, confirmed or forgotten', async () => {
     moodle.mark(ada, 3);
     moodle.mark(eva, 4);
