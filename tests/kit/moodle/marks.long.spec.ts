@@ -1,7 +1,6 @@
 /** An upload goes by the assignment's own grade, and gets past a busy site. */
 import {expect} from 'chai';
 import type {ServerResponse} from 'node:http';
-import timers from 'node:timers/promises';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
@@ -203,14 +202,21 @@ describe('an upload to Moodle', () => {
 
   it('keeps a mark that a tutor sets while another request\'s pause holds the save', async () => {
     pauses.restore();
-    sinon.stub(timers, 'setTimeout').callsFake(() =>
-      timers.setImmediate().then(() => moodle.mark(eva, 9)));
+    const markInPause = (connection: Connection) => {
+      const clock = sinon.useFakeTimers({toFake: ['setTimeout']});
+      void connection.pause(7);
+      clock.restore();
+      setImmediate(() => {
+        moodle.mark(eva, 9);
+        clock.tick(7_000);
+      });
+    };
     const call = sinon.stub(Site.prototype, 'call');
     let lookCount = 0;
     call.callsFake(async function (this: Site, name, fields) {
       const answer = await call.wrappedMethod.call(this, name, fields);
       const isLook = name === 'mod_assign_get_submission_status' && fields?.['userid'] === eva;
-      if (isLook && ++lookCount === 2) void this.connection.pause(7);
+      if (isLook && ++lookCount === 2) markInPause(this.connection);
       return answer;
     });
     const printed = await trial.upload(1);
