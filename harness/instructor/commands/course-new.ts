@@ -176,6 +176,12 @@ function checkGiven(options: NewCourseOptions): void {
   }
 }
 
+/** A copied address may hold a password or a session's key, which must stay out of the course. */
+function trimAddress(address: string): string {
+  const {root, courseId} = readCourseAddress(address);
+  return `${root}course/view.php?id=${courseId}`;
+}
+
 function readOrigin(options: NewCourseOptions): {
   lastYear: ReturnType<typeof readLastYear>; old: OldResults | undefined; policy: Policy;
 } {
@@ -198,7 +204,8 @@ export function makeCourse(folder: string, options: NewCourseOptions, setup?: Mo
   const paths = writeNewCourse(folder, {
     ...lastYear?.settings, ...teamFiles.length === 0 ? {} : {teams},
     ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
-    ...moodle === undefined ? {} : {moodle: {course: moodle}}, ...policySettings(policy),
+    ...moodle === undefined ? {} : {moodle: {course: trimAddress(moodle)}},
+    ...policySettings(policy),
   });
   if (setup !== undefined) fs.writeFileSync(paths.studentsFile, writeStudentList(setup.students));
   if (lastYear === undefined) writePointLists(paths, policy);

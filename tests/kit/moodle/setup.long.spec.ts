@@ -43,6 +43,11 @@ describe('a new course with a Moodle', () => {
       .to.deep.include({platform: 'moodle', moodle: {course: moodle.address}});
   });
 
+  it('stores no password or key that the address holds', async () => {
+    await make(TOKEN, {moodle: `${moodle.address.replace('//', '//me:pw@')}&sesskey=k#section-2`});
+    expect(openCourse({course: folder}).settings.moodle).to.deep.equal({course: moodle.address});
+  });
+
   it('prints every setting to change, and keeps its own points and dates', async () => {
     Object.assign(moodle.assignment, {grade: 100, configs: [], blindmarking: 1});
     expect(await make()).to.include('Lab 1 is "Lab 1" in Moodle, with 3 settings to change')
