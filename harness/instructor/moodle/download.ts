@@ -80,11 +80,11 @@ async function readSenders(
   }, 'Reading attempts');
 }
 
-/** Her own row shows whether she was in the group when it saved its work. */
+/** Her own row shows whether she was in this group, or in another, when it saved its work. */
 async function readOwnSeconds(
   assignment: Assignment, participant: Participant,
 ): Promise<number | undefined> {
-  if (findStamps(assignment) === undefined || !hasWork(participant.submission)) return undefined;
+  if (findStamps(assignment) === undefined) return undefined;
   const {submission: own} = (await readStatus(assignment, participant)).lastattempt;
   return own === undefined || own.status === 'new' ? 0 : own.timemodified;
 }

@@ -7,11 +7,12 @@
  * its groups, so the fetches of kits up to 0.12.0 move no points by themselves.
  * Read next: sightings.ts, which asks; commands/group-changes.ts, which reports a difference.
  */
+import {isDeepStrictEqual} from 'node:util';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {worksheetIn} from '../journal/worksheets';
 import type {FetchedAssignment, WorksheetEntry} from '../journal/worksheets';
 import type {Student} from '../model/grade';
-import type {Mention} from './sightings';
+import type {Mention, OwnedPart} from './sightings';
 
 /** The rows of an assignment with groups, as one fetch found them. */
 export interface GroupFetch extends FetchedAssignment {
@@ -80,6 +81,27 @@ export class FetchedOwners {
     if (version === undefined) return undefined;
     const students = this.findCorrection(version, lab) ?? this.findFirstMembers(version, lab);
     return students && {students};
+  }
+
+  /**
+   * The journal has one grading of a group's files. If new members save the same files again, the
+   * owners of both versions need it.
+   */
+  shareGradings(parts: readonly OwnedPart[]): readonly OwnedPart[] {
+    const keyOf = ({handIn}: OwnedPart): string =>
+      `${handIn.wholeAssignment.join()} ${handIn.digest} ${handIn.submission}`;
+    const gradedByFiles = Map.groupBy(
+      parts.filter(({handIn}) => handIn.labs.length > 0 && this.versionOf(handIn)), keyOf);
+    return parts.map(part => {
+      const {handIn, sighting: {students}} = part;
+      const graded = this.versionOf(handIn) && gradedByFiles.get(keyOf(part));
+      if (!graded || graded.some(({sighting}) => isDeepStrictEqual(sighting.students, students))) {
+        return part;
+      }
+      const {grading, labs} = graded.at(-1)!.handIn;
+      const asked = labs.filter(({lab}) => handIn.asked.includes(lab));
+      return {...part, handIn: {...handIn, grading: grading!, labs: asked}};
+    });
   }
 
   /** Finds the students whom the newest roster gives to this version. */

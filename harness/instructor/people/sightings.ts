@@ -148,7 +148,7 @@ export class Sightings {
     this.fetched = new FetchedOwners({acts, all}, this.claimsByName);
     this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
     this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
-    this.parts = all.flatMap(handIn => this.partsOf(handIn));
+    this.parts = this.fetched.shareGradings(all.flatMap(handIn => this.partsOf(handIn)));
     const unused = findUnusedClassLists(runs);
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.

@@ -85,6 +85,21 @@ describe('a class that changes in Moodle', () => {
     expect(listTexts()[0]).to.match(/Pair 1\S+ earns 8 .* Pair 2\S+ earns 4/);
   });
 
+  it('keeps a former member\'s points if the new members save the same files again', async () => {
+    const expectPoints = () => {
+      expect(readPoints()).to.deep.equal({...AS_HANDED_IN, dan: 8});
+      expect(listItems().map(({kind}) => kind)).to.not.include('outdated');
+    };
+    await fetch();
+    moodle.swap('ben', 'dan');
+    moodle.handIn(1, 8, '16 18:00:02');
+    await fetch();
+    expectPoints();
+    await trial.regrade({force: true});
+    await printedBy(() => compactCourse(trial.open()));
+    expectPoints();
+  });
+
   it('takes the owners from a fetch that saw the version but did not grade it', async () => {
     await fetch({only: [FOLDERS[0]]});
     moodle.swap('ben', 'dan');
@@ -117,6 +132,16 @@ describe('a class that changes in Moodle', () => {
     expect([readPoints(), listTexts()]).to.deep.equal([AS_HANDED_IN, []]);
   });
 
+  it('gives no 0 to a student who left for a group without work before any fetch', async () => {
+    moodle.user('ben').group = 3;
+    await fetch(SAYING_YES);
+    expect(readPoints()).to.deep.equal({...AS_HANDED_IN, ben: undefined});
+    expect(listTexts().join()).to.match(/may have handed in with another group.*ben.*--roster/);
+    const lines = ['ada', 'ben'].map(login => `${FOLDERS[0]},${login}@uni.example\n`);
+    await fetch({roster: trial.write('roster.csv', `file,email\n${lines.join('')}`)});
+    expect([readPoints(), listTexts()]).to.deep.equal([AS_HANDED_IN, []]);
+  });
+
   it('compares no times of own rows if there is a submit button', async () => {
     moodle.assignment.submissiondrafts = 1;
     moodle.user('ben').savedSeconds = secondsOf('14 12:00');
@@ -125,7 +150,7 @@ describe('a class that changes in Moodle', () => {
   });
 
   it('names a forgotten partner, who keeps her 0 until a roster says otherwise', async () => {
-    moodle.user('ben').group = 3;
+    Object.assign(moodle.user('ben'), {group: 3, savedSeconds: undefined});
     await fetch();
     moodle.user('ben').group = 1;
     await fetch();
