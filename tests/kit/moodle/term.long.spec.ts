@@ -178,7 +178,8 @@ for (const release of RELEASES) describe(`a term with Moodle ${release}`, () => 
       late: {penaltyPerDay: 0.1},
     });
     const ofMax = locksReleasedGrades
-      ? /max.*is "Released"/ : /Not sent:\n.*max.*: 9 in Moodle, 5 here, but somebody has just saved/;
+      ? /max.*is "Released"/
+      : /Not sent:\n.*max.*: 9 in Moodle, 5 here, but somebody has just saved/;
     expect(await trial.upload(2)).to.match(/zoe.*Moodle hides what staff/).and.match(ofMax)
       .and.match(/ada.*held back/).and.match(/exit 1$/);
     expect(moodle.listSaves()).to.deep.equal([]);
