@@ -58,4 +58,11 @@ describe('a stored fetch from Moodle', () => {
     expect(currentGrades(trial.open()).grades.map(({student}) => student!.moodleId))
       .to.have.members(['11', '12', '13', '14']);
   });
+
+  it('has groups, and the members\' own rows that show a swap before the fetch', async () => {
+    const stored = await open('fetch-groups-1');
+    expect(points()).to.deep.equal(stored).and.to.deep.equal({ada: 8, ben: 3, cleo: 3, dan: 8});
+    expect(findAllItems(trial.open(), currentGrades(trial.open())).map(({text}) => text).join())
+      .to.match(/but Dan Test[^;]* may have joined/).and.to.match(/but Ben Test[^;]* may have/);
+  });
 });

@@ -2,24 +2,41 @@
  * Makes the fixture of a course that has fetched lab 1 from a class with several kinds of date.
  *
  * The word `undated` after the fixture's name leaves the lab's due date to Moodle.
+ * The word `groups` fetches from two pairs instead, who have swapped partners since their uploads.
  * Read next: ../README.md, which says how to call it; ../fetches.long.spec.ts, its reader.
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {ChangingMoodle} from '../../moodle/changing-moodle';
+import {ConnectedCourse} from '../../moodle/connected-course';
 import {SoloMoodle} from '../../moodle/solo-moodle';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 
 const KEPT = ['course.json', 'students.csv', 'results/journal.jsonl', 'results/totals.csv'];
 
-async function makeFetchFixture(archive: string, dates: string | undefined): Promise<void> {
-  const moodle = new SoloMoodle();
-  await moodle.start();
+function makeSoloCourse(moodle: SoloMoodle): ConnectedCourse {
   moodle.varyClass();
-  const trial = moodle.makeCourse();
+  return moodle.makeCourse();
+}
+
+function makeSwappedCourse(moodle: ChangingMoodle): ConnectedCourse {
+  moodle.handIn(1, 8, '15 12:00:07');
+  moodle.handIn(2, 3, '16 09:30:41');
+  moodle.swap('ben', 'dan');
+  const trial = new ConnectedCourse(moodle.address);
+  const lines = moodle.users.map(({login}) => `${login}@uni.example\n`);
+  trial.write('course/students.csv', `email\n${lines.join('')}`);
+  return trial;
+}
+
+async function makeFetchFixture(archive: string, word: string | undefined): Promise<void> {
+  const moodle = word === 'groups' ? new ChangingMoodle() : new SoloMoodle();
+  await moodle.start();
+  const trial = moodle instanceof SoloMoodle ? makeSoloCourse(moodle) : makeSwappedCourse(moodle);
   try {
     trial.reports = ['csv'];
-    if (dates === 'undated') trial.edit({labs: {1: {points: 10}}});
+    if (word === 'undated') trial.edit({labs: {1: {points: 10}}});
     await trial.fetch(1);
     for (const name of filesBelow(trial.folder).filter(own => !KEPT.includes(own))) {
       fs.rmSync(path.join(trial.folder, name));
