@@ -39,7 +39,7 @@ const TWO_CLIENTS_BOX = 'the process';
 export const TEST_FILE = 'Your test file';
 
 /** The rule of an import that leads nowhere. */
-const BAD_IMPORT: RuleId = 'imports-what-it-may';
+export const BAD_IMPORT: RuleId = 'imports-what-it-may';
 
 interface Rule {
   readonly id: RuleId;

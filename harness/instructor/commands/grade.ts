@@ -171,7 +171,7 @@ export async function runGrading(given: Grading, words?: ProgressWords): Promise
       // A run without a sandbox stops here, before it announces any grading.
       await planRun(setup.run);
       print('Earlier attempts are graded first, because a later one is late, unreadable, ' +
-        `withdrawn or of another lab: ${nameList([...earlier.at(-1)!.only])}`);
+        `withdrawn, untouched or of another lab: ${nameList([...earlier.at(-1)!.only])}`);
     }
     for (const [index, {submissions, only}] of earlier.entries()) {
       const watcher = progress.watchEarlierRound(index + 1, earlier.length);

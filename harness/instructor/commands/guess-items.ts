@@ -21,6 +21,7 @@ import {ALL_LABS} from '../reports/items/item';
 import type {Item, Subject} from '../reports/items/item';
 import {unlessConfirmed, withTeam} from '../reports/items/make';
 import {findPartnerItems} from './partner-items';
+import {findReplacedWork} from './replaced-work';
 import {findLoneSections} from './section-items';
 import {findWrongUploads} from './wrong-uploads';
 
@@ -30,7 +31,7 @@ export function findGuessItems(grades: ClassGrades): readonly Item[] {
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputItems(grades),
     ...findMissingLab7Items(grades), ...findSuppliedWorkItems(grades),
-    ...findPartnerItems(grades), ...findWrongUploads(grades),
+    ...findPartnerItems(grades), ...findWrongUploads(grades), ...findReplacedWork(grades),
   ];
 }
 

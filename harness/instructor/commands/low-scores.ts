@@ -13,15 +13,14 @@ import {sumOf} from '../model/grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../model/grade';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm, mayConfirmByText} from '../points/confirmations';
-import {findMarkedLabs} from '../points/marked-by-hand';
-import {notLoaded} from '../points/not-loaded';
+import {findMarkedLabs, LOW_SCORE} from '../points/marked-by-hand';
+import {listUnloadedTests} from '../points/not-loaded';
 import type {Item, Subject} from '../reports/items/item';
 import {
   findTeam, listingItem, offerConfirmation, summarizeSubjects, unlessConfirmed,
 } from '../reports/items/make';
 import {describeMissingFiles} from '../reports/missing-file-words';
 
-const KIND = 'low score';
 const ASK_FOR_FILE = 'The student may still have the file. If it should count, add it to the ' +
   'submission, and grade that with a time just after the original\'s';
 
@@ -51,7 +50,8 @@ function findUnconfirmed(grade: Grade, graded: LabGrade, grades: ClassGrades): r
   const subject = {submission, detail, labs: [lab]};
   const isMarked = findMarkedLabs(grades, grade).includes(lab);
   // The doubt names no people, so that a new id or a new partner does not bring it back.
-  const doubt = {kind: KIND, people: [], concerns: findTeam(subject, grades), facts: [checksum]};
+  const concerns = findTeam(subject, grades);
+  const doubt = {kind: LOW_SCORE, people: [], concerns, facts: [checksum]};
   return unlessConfirmed(subject, doubt, grades)
     .filter(({code}) => code === undefined || !wasEverConfirmed(code, grade, grades))
     .map(coded => ({...coded, lab, isMarked, lacksFile}));
@@ -70,7 +70,12 @@ interface LowPart {
   readonly tests: readonly ScenarioGrade[];
 }
 
-function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly LowPart[] {
+/** Code that does not load and an error of the grader have flags of their own. */
+function describeLowParts(graded: LabGrade): readonly LowPart[] {
+  const {lab, scenarios, stepGains = []} = graded;
+  const unloaded = listUnloadedTests(graded);
+  const hasJudgedWrittenCode = (test: ScenarioGrade): boolean =>
+    test.verdict !== 'not written' && test.cause !== 'grader' && !unloaded.includes(test);
   return [...Map.groupBy(scenarios, ({part}) => part)].flatMap(([part, tests]) => {
     const hasStepPoints = tests.some(({step}) => step !== undefined);
     if (!hasStepPoints || !tests.every(hasJudgedWrittenCode)) return [];
@@ -84,11 +89,6 @@ function describeLowParts({lab, scenarios, stepGains = []}: LabGrade): readonly 
   });
 }
 
-/** Code that does not compile and an error of the grader have flags of their own. */
-function hasJudgedWrittenCode(test: ScenarioGrade): boolean {
-  return test.verdict !== 'not written' && test.cause !== 'grader' && notLoaded(test) === undefined;
-}
-
 /** The item's code confirms each submission by itself, also those that a mark hides. */
 function listScoresOfLab(
   lab: number, scores: readonly LowScore[], grades: ClassGrades,
@@ -99,7 +99,7 @@ function listScoresOfLab(
   const fact = lacksFile ? 'lack a file, and' : 'compile and meet no todo, but';
   const what = `In lab ${lab}, these ${fact} earn less than half of the tests' points`;
   const {codedItems = []} = summarizeSubjects(scores, 'low-score');
-  const doubt = {kind: KIND, lab, facts: [codedItems.map(({code}) => code).sort()]};
+  const doubt = {kind: LOW_SCORE, lab, facts: [codedItems.map(({code}) => code).sort()]};
   const onSlips = canConfirm(grades) ? undefined : 'One slip can cost that much, so read the code';
   return listingItem(what, listed, 'low-score', lacksFile ? ASK_FOR_FILE : onSlips)
     .flatMap(item => offerConfirmation({...item, codedItems}, doubt, grades));

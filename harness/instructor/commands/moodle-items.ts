@@ -36,12 +36,8 @@ interface Listing {
   readonly kind: ItemKind;
   readonly remedy: string | undefined;
   readonly rows: readonly GradedRow[];
-  /** Only these rows are listed. The others still belong to what a confirmation stores. */
-  isListed?(row: GradedRow): boolean;
   describe?(row: GradedRow): string | undefined;
 }
-
-const MINUTE_MS = 60_000;
 
 export function findMoodleItems(grades: ClassGrades): readonly Item[] {
   return grades.labs.flatMap(({lab}) => {
@@ -76,7 +72,7 @@ class WorksheetCheck {
       return [...asHarmless(ofColumn), ...ofWork];
     }
     return [
-      ...ofColumn, ...this.findUnread(), ...this.findDisagreements(), ...this.findRefunds(),
+      ...ofColumn, ...this.findUnread(), ...this.findDisagreements(),
       ...this.findBorrowedDates(), ...ofWork,
     ];
   }
@@ -168,30 +164,6 @@ class WorksheetCheck {
     return Date.parse(entry.submittedAt) <= lastMomentMs(dueAt, policy);
   }
 
-  private findRefunds(): readonly Item[] {
-    const listExtras = ({adjustments = []}: Grade): readonly string[] => adjustments
-      .filter(({lab, points, isRubric}) => lab === this.lab && points > 0 && isRubric !== true)
-      .map(({points}) => `+${points}`);
-    return this.list({
-      what: `These have an extension from Moodle for lab ${this.lab}, and also an adjustment, ` +
-        'which may have been a refund of the late penalty',
-      kind: 'refunded-twice',
-      confirmsAs: 'refunded twice',
-      remedy: undefined,
-      rows: this.rows.filter(({grade}) =>
-        this.findOwnDate(grade)?.isFromMoodle === true && listExtras(grade).length > 0),
-      isListed: ({entry}) => !this.keptClassDate(entry),
-      describe: ({grade}) => listExtras(grade).join(', '),
-    });
-  }
-
-  /** Such a student never had a penalty to refund. The worksheet leaves out the seconds. */
-  private keptClassDate({submittedAt = ''}: WorksheetEntry): boolean {
-    const dates = dueDatesIn(this.grades.run.policy, this.lab);
-    return dates.length > 0 &&
-      dates.every(due => Date.parse(submittedAt) + MINUTE_MS <= Date.parse(due));
-  }
-
   /** One worksheet may have been given for several labs, and its extensions be for the last. */
   private findBorrowedDates(): readonly Item[] {
     const dueMs = (lab: number): number => Date.parse(this.grades.run.policy.labs[lab]?.due ?? '');
@@ -240,10 +212,9 @@ class WorksheetCheck {
   }
 
   private list(listing: Listing): readonly Item[] {
-    const {kind, confirmsAs, what, remedy, rows, isListed, describe} = listing;
-    const listed = isListed === undefined ? rows : rows.filter(isListed);
+    const {kind, confirmsAs, what, remedy, rows, describe} = listing;
     // Without a course, partners share one grade.
-    const subjects = [...Map.groupBy(listed, ({grade}) => grade)].map(([{submission}, [row]]) => {
+    const subjects = [...Map.groupBy(rows, ({grade}) => grade)].map(([{submission}, [row]]) => {
       const detail = describe?.(row!);
       const subject = {submission, shown: submission, ...detail && {detail}, labs: [this.lab]};
       return withTeam(subject, this.grades);

@@ -16,7 +16,7 @@ import {advisingItem} from '../reports/items/advising-item';
 import type {Item, Subject} from '../reports/items/item';
 import {asHarmless, unlessConfirmed} from '../reports/items/make';
 
-interface LabOfTeam {
+export interface LabOfTeam {
   readonly lab: number;
   readonly grade: Grade;
   readonly grades: ClassGrades;
@@ -63,6 +63,10 @@ function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss:
   return unlessConfirmed(subject, doubt, grades).map(open => ({...open, isLoss}));
 }
 
+export function losesToRival(place: LabOfTeam): boolean {
+  return listRivals(place).some(({points}) => points > pointsOfTests(place.grade, place.lab));
+}
+
 /** Each uploader has one rival: the upload that would count if nobody else had uploaded. */
 function listRivals({lab, grade, grades}: LabOfTeam): readonly Rival[] {
   const {handIns} = grades.standingOf(grade);
@@ -95,7 +99,7 @@ function haveDifferentCode(handIns: readonly HandIn[], lab: number): boolean {
   return new Set(handIns.map(handIn => labInputsKey(handIn, lab))).size > 1;
 }
 
-function pointsOfTests(grade: Grade, lab: number): number {
+export function pointsOfTests(grade: Grade, lab: number): number {
   return settledPoints({...grade, adjustments: []}, lab) ?? 0;
 }
 

@@ -14,6 +14,7 @@ import type {OpenedTree} from '../../submission/intake/parts';
 import {NoCode, Refused} from '../../submission/intake/refused';
 import {takenOf} from '../../submission/intake/taken';
 import type {Taken} from '../../submission/intake/taken';
+import {describeRivalVersions} from './rival-versions';
 import type {Attempt} from './submission';
 import {takeUploads} from './uploads';
 
@@ -26,8 +27,9 @@ export async function takeAttempts(
   let sum: Taken | undefined;
   for (const attempt of attempts) {
     let own: Taken;
+    const trees: OpenedTree[] = [];
     try {
-      own = await takeAttempt(attempt, sum?.texts, opened);
+      own = await takeAttempt(attempt, sum?.texts, trees);
     } catch (error) {
       const isHarmless =
         attempt !== attempts.at(-1) || error instanceof NoCode && sum !== undefined;
@@ -35,7 +37,10 @@ export async function takeAttempts(
       if (error instanceof NoCode) continue;
       unread.push(`${attemptInWords(attempt)} was not taken (${error.message})`);
       continue;
+    } finally {
+      opened?.push(...trees);
     }
+    own = {...own, unclear: [...own.unclear, ...await describeRivalVersions(own, trees)]};
     if (own.isComplete === true) unread.length = 0;
     const earlier = own.isComplete === true ? undefined : sum;
     if (earlier === undefined) attemptsByFile.clear();

@@ -14,7 +14,7 @@ import {
 } from '../../submission/file-rule';
 import {listOf, shownName} from '../../submission/intake/choose';
 import {isArchive, isSkipped} from '../../submission/intake/file-tree';
-import type {HandedIn} from '../../submission/intake/file-tree';
+import type {FileTree, HandedIn} from '../../submission/intake/file-tree';
 import {withImportedPaths} from '../../submission/intake/flat-files';
 import type {OpenedTree} from '../../submission/intake/parts';
 import {Refused} from '../../submission/intake/refused';
@@ -24,7 +24,7 @@ import {isAsReleased} from '../model/untouched';
 
 type LabFile = Lab['files'][number];
 
-interface OtherFile {
+export interface OtherFile {
   /** The path within the submission. */
   readonly name: string;
   /** This is undefined for a file that was not read. */
@@ -81,8 +81,12 @@ export async function describeIgnoredWork(
   });
 }
 
-async function readOwnFiles({tree, archive}: OpenedTree): Promise<readonly OtherFile[]> {
-  const items = withoutKitFiles(await unlessRefused(() => tree.list()) ?? []);
+export async function listOwnItems(tree: FileTree): Promise<readonly HandedIn[]> {
+  return withoutKitFiles(await unlessRefused(() => tree.list()) ?? []);
+}
+
+export async function readOwnFiles({tree, archive}: OpenedTree): Promise<readonly OtherFile[]> {
+  const items = await listOwnItems(tree);
   const readable = items
     .filter(({name, bytes}) => bytes <= FILE_BYTES_MOST && !NO_SOURCE.test(name))
     .map(({name}) => name)
@@ -97,7 +101,9 @@ async function readOwnFiles({tree, archive}: OpenedTree): Promise<readonly Other
 }
 
 /** A damaged file that is not graded must not cost the grade. */
-async function unlessRefused<Result>(read: () => Promise<Result>): Promise<Result | undefined> {
+export async function unlessRefused<Result>(
+  read: () => Promise<Result>,
+): Promise<Result | undefined> {
   try {
     return await read();
   } catch (error) {
@@ -158,7 +164,7 @@ function firstWord(name: string): string {
   return splitPath(name).file.split('.')[0]!.toLowerCase();
 }
 
-function isVersionOfFile({name, code}: OtherFile, labFile: LabFile): boolean {
+export function isVersionOfFile({name, code}: OtherFile, labFile: LabFile): boolean {
   // A file of tests exports nothing.
   if (labFile.file.startsWith('tests/')) {
     return firstWord(name).includes(firstWord(labFile.file)) && /\bit\(/.test(code);

@@ -54,7 +54,7 @@ function isFolder(upload: Upload): boolean {
   return fs.lstatSync(upload.path, {throwIfNoEntry: false})?.isDirectory() === true;
 }
 
-async function openWithin(
+export async function openWithin(
   tree: FileTree, name: string, allowance: Allowance,
 ): Promise<FileTree> {
   const packed = await tree.archive(name);

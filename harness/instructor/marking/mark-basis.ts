@@ -17,7 +17,7 @@ import {countingChecksum} from './sheet-students';
 export interface SeenWork {
   /** The submission that the marker has seen. The default is the one that counts. */
   readonly checksum?: string | undefined;
-  /** False if the tests' points have changed since the marker saw them. */
+  /** False if the lab's points have changed since the marker saw them. */
   readonly showsCurrentPoints?: boolean;
 }
 
@@ -33,8 +33,17 @@ export function makeBasis(grades: ClassGrades, grade: Grade, mark: NewMark): Mar
   if (kind !== 'adjustment' && kind !== 'use') return basis;
   const pointsLacking = countLackingPoints(grades, grade, lab);
   if (mark.showsCurrentPoints !== false) return {...basis, pointsLacking};
+  // The marker saw other points, and nothing says how many. So they may have risen since.
+  if (kind === 'adjustment') {
+    return {...basis, pointsLacking: roundPoints(pointsLacking + Math.max(0, points))};
+  }
   // The marker saw other points, so an excess over the maximum may not be meant as a bonus.
   return {...basis, pointsLacking: Math.max(pointsLacking, points)};
+}
+
+/** A sheet keeps a hash of this, so that it can tell when an extension has come since. */
+export function formatLatePenalty({late}: Grade, lab: number): string {
+  return String(late.find(own => own.lab === lab && own.points > 0)?.points ?? '');
 }
 
 /** The largest adjustment that keeps the lab within its maximum. */

@@ -17,7 +17,7 @@ import type {Entry} from '../points/entries';
 import {listClassRows} from '../reports/anonymous-view';
 import {advisingItem} from '../reports/items/advising-item';
 import type {Item, ItemLabs, Subject} from '../reports/items/item';
-import {asRepeated} from '../reports/items/make';
+import {asRepeated, offerConfirmation, summarizeSubjects} from '../reports/items/make';
 import {isWaitingSender} from '../reports/senders';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule, needsMarks} from './edits/unmarked';
@@ -27,6 +27,7 @@ import {
 } from './marking-words';
 import {findOutdatedMarks, hasDoubledAdjustment} from './outdated-marks';
 import type {OutdatedMark} from './outdated-marks';
+import {RISEN} from './risen-adjustments';
 import {countingChecksum, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
@@ -48,9 +49,33 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Item[] {
   return [
     ...findDisputedMarks(grades),
     ...advisingItem({cause: stale, advice}, listOutdated('other submission'), 'stale-mark'),
+    ...listRisen(grades, outdated),
     ...advisingItem({cause: high, advice}, [...listOutdated('above maximum'), ...excess],
       'above-maximum'),
   ];
+}
+
+/** One command's adjustments share a code, which confirms each of them by itself. */
+function listRisen(grades: ClassGrades, marks: readonly OutdatedMark[]): readonly Item[] {
+  const risen = marks.flatMap(({student, lab, risenParts = []}) =>
+    risenParts.map(own => ({...own, student, lab})));
+  return [...Map.groupBy(risen, ({part, lab}) => `${part.act.id} ${lab}`).values()].flatMap(own => {
+    const {lab} = own[0]!;
+    const pointsMax = worthOf(grades.run.policy, findLab(String(lab)));
+    const coded = own.map(({student: {grade, label}, part, code, confirms}) => {
+      const detail = `+${part.points}, which makes ${settledPoints(grade, lab)} of ${pointsMax}`;
+      const shown = `${label} (${detail})`;
+      return {submission: grade.submission, shown, detail, labs: [lab], code, confirms};
+    });
+    const {codedItems = []} = summarizeSubjects(coded, 'refunded-twice');
+    const doubt = {kind: RISEN, lab, facts: own.map(({code}) => code).sort()};
+    return advisingItem({
+      cause: `The points of lab ${lab} have risen since these adjustments, which may have been a ` +
+        'refund',
+      advice: 'change or keep them with course open, or in a new sheet',
+    }, coded.map(({code: _code, ...subject}) => subject), 'refunded-twice')
+      .flatMap(item => offerConfirmation({...item, codedItems}, doubt, grades));
+  });
 }
 
 /** Lists a bonus that was entered twice, and marks in a column whose maximum was lowered since. */

@@ -2,7 +2,8 @@
  * Finds the marks that need a second look, because the work has changed since they were given.
  *
  * Promises: such a mark still counts. Every mark that is listed can be settled in its lab's sheet.
- * A bonus is listed as above the maximum only if the lab's points have risen since.
+ * An adjustment is listed if the lab's points have risen since. A rubric's bonus is listed only if
+ * that has also taken the lab above its maximum.
  * Read next: marking-items.ts, which lists them; changes.ts, which confirms them.
  */
 import type {MarkBasis} from '../journal/acts';
@@ -14,17 +15,21 @@ import type {Entry} from '../points/entries';
 import {describeReplacedSubmission} from '../points/marked-submission';
 import {isWithdrawnWhole} from '../reports/senders';
 import {countLackingPoints, recoverBasis} from './mark-basis';
+import {knowsPoints, listRisenParts} from './risen-adjustments';
+import type {RisenPart} from './risen-adjustments';
 import {listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 export interface OutdatedMark extends Entry {
   readonly student: SheetStudent;
-  readonly cause: 'other submission' | 'above maximum';
+  readonly cause: 'other submission' | 'risen' | 'above maximum';
   readonly basis: MarkBasis;
+  readonly risenParts?: readonly RisenPart[];
 }
 
 export const OUTDATED_WORDS: Readonly<Record<OutdatedMark['cause'], string>> = {
   'other submission': 'was given on another submission',
+  'risen': 'was given when the lab had fewer points',
   'above maximum': 'now takes the lab above its maximum',
 };
 
@@ -42,11 +47,18 @@ export function findOutdatedMark(
   if (replaced !== undefined) {
     return {...entry, student, cause: 'other submission', basis: replaced.basis!};
   }
+  const risenParts = listRisenParts(grades, student, entry);
+  if (risenParts.length > 0) {
+    return {...entry, student, cause: 'risen', basis: risenParts[0]!.part.basis!, risenParts};
+  }
   const basis = findOutgrownBasis(grades, student.grade, entry);
   return basis && {...entry, student, cause: 'above maximum', basis};
 }
 
-/** Returns the basis of a bonus if the lab has risen since, and is now above its maximum. */
+/**
+ * Returns the basis of a bonus if the lab has risen since, and is now above its maximum. This
+ * covers a rubric's items, and the adjustments that have no points to compare with.
+ */
 function findOutgrownBasis(
   grades: ClassGrades, grade: Grade, {kind, lab, points = 0, parts}: Entry,
 ): MarkBasis | undefined {
@@ -54,7 +66,8 @@ function findOutgrownBasis(
   const pointsLacking = countLackingPoints(grades, grade, lab);
   const adjustments = grade.adjustments?.filter(own => own.lab === lab) ?? [];
   if (roundPoints(sumOf(adjustments, 'points')) <= pointsLacking) return undefined;
-  const given = parts.filter(({isRemoved}) => !isRemoved);
+  const given = parts
+    .filter(part => !part.isRemoved && (kind === 'use' || !knowsPoints(grades, part)));
   const bases = given.flatMap(({basis}) => basis ?? []);
   const withoutBasis = given.findLast(({basis}) => basis === undefined);
   if (withoutBasis !== undefined) bases.push(recoverBasis(grades, grade, withoutBasis));

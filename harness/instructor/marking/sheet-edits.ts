@@ -15,6 +15,7 @@ import {Changes} from './changes';
 import {placeComments} from './comment-anchors';
 import type {MarkedCode} from './comment-anchors';
 import type {ComparedSheet} from './compare-sheet';
+import {formatLatePenalty} from './mark-basis';
 import type {SeenWork} from './mark-basis';
 import {describeSubject, quoteValue} from './marking-words';
 import type {SheetRow} from './read-sheet';
@@ -186,7 +187,10 @@ export class SheetEdits {
     const student = this.changes.studentByPerson.get(subject);
     if (student === undefined || key.subject === '') return {};
     const points = String(earnedPoints(student.grade, lab) ?? '');
-    return {checksum: key.checksum, showsCurrentPoints: wasWritten(key, 'tests', points)};
+    const hasSamePenalty = !key.hashByCell.has('late') ||
+      wasWritten(key, 'late', formatLatePenalty(student.grade, lab));
+    const showsCurrentPoints = hasSamePenalty && wasWritten(key, 'tests', points);
+    return {checksum: key.checksum, showsCurrentPoints};
   }
 
   private record({subject, lab}: SheetRow, cell: GivenCell): void {

@@ -21,6 +21,7 @@ import {gradeForStaff, listClassRows} from '../reports/anonymous-view';
 import {labState} from '../reports/lab-states';
 import {describeMissingFiles} from '../reports/missing-file-words';
 import {KIND_WORDS, quoteSide, quoteValue} from './marking-words';
+import {formatLatePenalty} from './mark-basis';
 import {findOutdatedMark, OUTDATED_WORDS} from './outdated-marks';
 import {offersColumn} from './personal-marks';
 import {formatRowKey, hashCell, subjectToken} from './row-key';
@@ -197,6 +198,7 @@ function fillRow(row: SheetRow, {grades, plan, columns}: Filling): FilledRow {
   const hashByCell = new Map([
     ['tests', hashCell(String(context.tests ?? ''))],
     ['rubric', hashCell(formatPoints(rubric))],
+    ['late', hashCell(student === undefined ? '' : formatLatePenalty(student.grade, lab))],
   ]);
   const cells: Cell[] = [];
   for (const {cell} of columns) {

@@ -12,7 +12,7 @@ import type {SlipCode} from './slip-codes';
 /** What a scenario came to in one run. */
 export interface RunFound extends Pick<ScenarioGrade,
   'seedsRun' | 'seedsPassed' | 'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' |
-  'token' | 'text' | 'card' | 'picture' | 'recording' | 'isLucky'> {
+  'token' | 'text' | 'card' | 'picture' | 'recording' | 'isLucky' | 'isOfLoading'> {
   readonly verdict: Verdict;
   /** True if it failed on stand-ins, because they cannot keep a member that the student added. */
   readonly lacksMember?: true;
@@ -83,6 +83,8 @@ export interface LabFound extends Pick<LabGrade, 'pastedCode'> {
    * the points that they had.
    */
   readonly isByPart?: true;
+  /** The lab's files that were handed in as they were given. A lab that passes lists none. */
+  readonly untouchedFiles?: readonly string[];
   /** Absent if nobody can tell whose mistake the failures are. */
   readonly fixFirst?: FunctionToFix;
   /** Errors of the grader in this lab. */
@@ -124,4 +126,4 @@ export interface SubmissionFound extends Pick<Grade,
 /** What a failure tells. */
 export type Told = Pick<RunFound,
   'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'card' |
-  'picture' | 'recording' | 'isLucky' | 'lacksMember' | 'mayLackChange'>;
+  'picture' | 'recording' | 'isLucky' | 'isOfLoading' | 'lacksMember' | 'mayLackChange'>;

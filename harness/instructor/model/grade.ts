@@ -61,6 +61,8 @@ export interface ScenarioGrade {
   readonly form?: string;
   /** True if the broken rule protects data, but nothing can be lost in the run that is told. */
   readonly isLucky?: true;
+  /** True if it failed because the student's code does not load. Kits before 0.13.0 lack it. */
+  readonly isOfLoading?: true;
   /** True for a failure on stand-ins that the student's own run does not show. */
   readonly isRuleOnly?: true;
   /** True if the test passes on the student's own files, but not on stand-ins. */

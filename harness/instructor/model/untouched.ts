@@ -12,6 +12,7 @@ import crypto from 'node:crypto';
 import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {isProgramFile} from '../../submission/file-rule';
 import {courseSkeleton} from '../handout/course-skeleton';
 import {isInElective} from './lab-files';
 
@@ -42,6 +43,15 @@ export function isUntouchedFrom(lab: Lab, texts: ReadonlyMap<string, Buffer>): b
     ? allLabs().some(one => isInElective(one, name)) : !isInElective(lab, name));
   return [...texts].every(([name, text]) =>
     earlier.has(name) || isElsewhere(name) || isAsGiven(name, text));
+}
+
+/** Lists the lab's files that are there as they were given. A program may stand for lab 12's. */
+export function listUntouchedFiles(
+  lab: Lab, texts: ReadonlyMap<string, Buffer>,
+): readonly string[] {
+  if ([...texts.keys()].some(name => isProgramFile(name) && isInElective(lab, name))) return [];
+  return lab.files.map(({file}) => file)
+    .filter(file => texts.has(file) && isAsReleased(file, texts.get(file)!));
 }
 
 /** A course's own texts count here too. They may earn points, so they must not skip a run. */

@@ -15,6 +15,9 @@ import type {ClassGrades} from './class-grades';
 import {withoutConfirmations} from './confirmations';
 import type {Version} from './entries';
 
+/** A confirmation of this kind says that a submission's low score should stay. */
+export const LOW_SCORE = 'low score';
+
 export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly number[] {
   const standing = grades.standingOf(grade);
   const labs = new Set([...grade.labs, ...grade.refusals ?? []].map(({lab}) => lab));

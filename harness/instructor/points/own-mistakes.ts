@@ -9,7 +9,7 @@ import {RULE_TABLE} from '../../rules/table';
 import {UNREADABLE} from '../../scenario/fault-watch';
 import type {Cause, LabGrade, ScenarioGrade, StaffComment} from '../model/grade';
 import {gradedSymptom} from './graded-problems';
-import {notLoaded} from './not-loaded';
+import {readSyntaxError} from './not-loaded';
 import {gradedForm} from './safety';
 
 /** The failures of one student's lab that have the same name. */
@@ -92,7 +92,7 @@ function nameAmong(
 
 function nameByRule(test: ScenarioGrade): MistakeName | undefined {
   const {cause = 'rule'} = test;
-  const rule = notLoaded(test) === undefined ? test.rule : UNREADABLE;
+  const rule = readSyntaxError(test) === undefined ? test.rule : UNREADABLE;
   if (rule === undefined) {
     const title = TITLES_BY_CAUSE[cause];
     return title === undefined ? undefined : {name: cause, title};

@@ -267,13 +267,13 @@ function scenarioGrade(
   },
 ): ScenarioGrade {
   const {name, part, section, group, title, isHidden} = found;
-  const {verdict, seedsRun, seedsPassed, isRuleOnly, isLucky} = run;
+  const {verdict, seedsRun, seedsPassed, isRuleOnly, isLucky, isOfLoading} = run;
   const isMasked = policy.standIns !== false && failsOnlyOnStandIns(found);
   return {
     name, ...part !== undefined && {part}, section, group, title, isHidden,
     points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
     pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
-    ...definedFields({step, isRuleOnly, isLucky}), ...isMasked && {isMasked},
+    ...definedFields({step, isRuleOnly, isLucky, isOfLoading}), ...isMasked && {isMasked},
     reveal: revealOf(policy, lab, name, isHidden),
     visibility: visibilityOf(policy, lab, name, isHidden),
   };

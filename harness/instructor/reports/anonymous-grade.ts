@@ -19,7 +19,7 @@ import {describePassedOver} from '../model/lab-account';
 import type {Attempt, LabAccount, StaffAccount} from '../model/lab-account';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../model/sandbox-identity';
 import {needsMissingFile, UPLOAD_LACKS} from '../points/missing-files';
-import {hasBrokenFile, notLoaded} from '../points/not-loaded';
+import {hasBrokenFile, readSyntaxError} from '../points/not-loaded';
 import {gradedForm, withListedNames} from '../points/safety';
 
 export interface StaffGrade extends Grade {
@@ -110,8 +110,9 @@ function anonymizeTest(test: ScenarioGrade): ScenarioGrade {
       'isMasked', 'reveal', 'visibility',
     ]),
     ...definedFields({
-      rule: notLoaded(test) === undefined ? rule : UNREADABLE,
+      rule: readSyntaxError(test) === undefined ? rule : UNREADABLE,
       form: findKitWord(test),
+      isOfLoading: test.verdict === 'failed' && hasBrokenFile(test) || undefined,
       broke: broke && withListedNames(broke),
       reason: describeFailure(test),
     }),
@@ -121,7 +122,7 @@ function anonymizeTest(test: ScenarioGrade): ScenarioGrade {
 function describeFailure(test: ScenarioGrade): string | undefined {
   if (needsMissingFile(test)) return `${UPLOAD_LACKS} a file.`;
   if (test.verdict === 'not written') return 'a function that is still missing';
-  const syntaxError = notLoaded(test);
+  const syntaxError = readSyntaxError(test);
   if (syntaxError !== undefined) return findPlace(syntaxError) ?? 'A file does not compile';
   const isOtherLoadError = hasBrokenFile(test) && test.rule !== MISSING_FILE;
   if (isOtherLoadError) return 'A file does not load, or lacks an export.';

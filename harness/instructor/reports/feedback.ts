@@ -168,7 +168,7 @@ export function scoreSeenTests(lab: LabGrade, seen: ReadonlySet<Visibility>): La
 function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   const {
     text, card, picture, recording, token, seedFailed, cause, broke, rule, form, reason, isRuleOnly,
-    isLucky, isMasked, ...verdict
+    isLucky, isMasked, isOfLoading, ...verdict
   } = scenario;
   if (scenario.reveal === 'nothing') return bare(verdict, number);
   // The text of such an error quotes the test's code.
@@ -177,6 +177,7 @@ function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   }
   const claim = {
     ...verdict, ...definedFields({cause, reason, broke, rule, form, isRuleOnly, isLucky, isMasked}),
+    ...isOfLoading && {isOfLoading},
     ...token === undefined || scenario.isHidden ? {} : {token},
     ...seedFailed === undefined || scenario.isHidden ? {} : {seedFailed},
   };

@@ -188,7 +188,7 @@ describe('an anonymous class', () => {
     it('still lists all that needs a look', () => {
       const page = readPage('report/lab-1');
       const headlines = [
-        'Not judged: refused', 'does not compile (2)', 'unclear which file counts (2)',
+        'Not judged: refused', 'does not load (2)', 'unclear which file counts (2)',
         'met an error of the grader', 'a pass was not confirmed (2)', 'pasted from the kit (2)',
         'Unusually similar code',
       ];

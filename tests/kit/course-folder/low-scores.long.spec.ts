@@ -90,11 +90,18 @@ describe('a written lab that earns less than half', () => {
     expect(trial.read('results/feedback/s100.html')).to.not.match(/less than half|checked \w{6}/);
   });
 
-  it('is listed apart if its upload lacks a file', async () => {
-    await grade(3, {s100: SLIP, s101: 'mmmmmmmmmm'});
+  it('gives way to the item on code that does not load', async () => {
+    await grade(3, {s101: 'mmmmmmmmmm'});
+    expect(listItems()).to.deep.equal([]);
+    expect(fullStatusLines(trial.open()).join()).to.include('does not load');
+  });
+
+  it('is listed apart if its upload lacks all files of a part', async () => {
+    await grade(7, {s100: `${SLIP}++++++++++`, s101: '++++++++++mmmmmmmmmm'});
+    expect(fullStatusLines(trial.open()).join()).not.to.include('does not load');
     const [slip, missing] = listItems();
     expect(slip).to.include('compile').and.not.include('s101');
-    expect(missing).to.match(/s101\): 0 of 10, the upload lacks .*\.ts/)
+    expect(missing).to.match(/s101\): 7b: 0 of 10, the upload lacks .*\.ts/)
       .and.not.include('compile');
   });
 

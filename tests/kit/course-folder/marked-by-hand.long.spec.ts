@@ -32,47 +32,47 @@ describe('a submission that the tests could not judge', () => {
 
   it('leaves the list with a mark, and returns with a resubmission', async () => {
     trial.reports = ['html'];
-    expect(status()).to.include('does not compile');
+    expect(status()).to.include('does not load');
     await mark('s100', {adjustment: '8'});
-    expect(status()).not.to.include('does not compile');
-    expect(page()).to.include('compile in lab 1, marked by hand')
-      .and.not.include('judged: does not compile');
+    expect(status()).not.to.include('does not load');
+    expect(page()).to.include('load in lab 1, marked by hand')
+      .and.not.include('judged: does not load');
 
     trial.handIn('again/s100', 0, {version: `${BROKEN}\n// another try`});
     await trial.grade(1, 'again', {at: '2020-11-10 11:30'});
-    expect(status()).to.include('does not compile');
-    expect(page()).to.include('judged: does not compile');
+    expect(status()).to.include('does not load');
+    expect(page()).to.include('judged: does not load');
     await (await TrialSheet.write(trial)).keep('s100').give();
-    expect(status()).not.to.include('does not compile');
+    expect(status()).not.to.include('does not load');
   });
 
   it('needs a mark of its own student and lab that still stands', async () => {
     await trial.grade(2, 'lab1');
     await adjust(trial.write('all.csv', 'id,points,reason\ns100,1,bonus\ns101,1,bonus\n'));
-    expect(status()).to.include('does not compile in labs 1, 2');
+    expect(status()).to.include('does not load in labs 1, 2');
     await adjust('ada', '0', 'Mind the bracket.');
-    expect(status()).to.include('does not compile in lab 2.');
+    expect(status()).to.include('does not load in lab 2.');
     await mark('s100', {comment: ''});
-    expect(status()).to.include('does not compile in labs 1, 2');
+    expect(status()).to.include('does not load in labs 1, 2');
   });
 
   it('is settled by a mark in a column of its lab, but not in one of no lab', async () => {
     trial.edit({columns: {midterm: {points: 10}, style: {points: 2, lab: 1}}});
     await mark('s100', {'midterm (of 10)': '7'});
-    expect(status()).to.include('does not compile');
+    expect(status()).to.include('does not load');
     await mark('s100', {'style (of 2)': '1'});
-    expect(status()).not.to.include('does not compile');
+    expect(status()).not.to.include('does not load');
   });
 
   it('is repaired without a late penalty, in the way that status says', async () => {
     trial.edit({late: {penaltyPerDay: 0.1}});
     await trial.grade(1, 'lab1', {at: '2020-11-10 11:00'});
     expect(statusLines(trial.open(), 'not-judged').join(' ').replace(/\s+/g, ' '))
-      .to.match(/does not compile.* a time just after the original's: .* --at TIME/);
+      .to.match(/does not load.* a time just after the original's: .* --at TIME/);
     trial.handIn('repaired/s100', 10, {day: 3});
     await trial.grade(1, 'repaired', {at: '2020-11-10 11:01'});
     expect(trial.gradebook().s100).to.match(/^10,/);
-    expect(status()).not.to.include('does not compile').and.not.include('time of an earlier');
+    expect(status()).not.to.include('does not load').and.not.include('time of an earlier');
   });
 
   it('is settled in the same way if it was refused', async () => {

@@ -4,7 +4,6 @@ import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {excuseFromLabs} from '../../../harness/instructor/commands/course-excuse';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
-import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {keepDoubtsAboutTests} from '../../../harness/instructor/commands/download-findings';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
@@ -18,7 +17,6 @@ import {describeRemedies} from './remedies';
 const ON_MOODLE = {platform: 'moodle', gradebook: undefined};
 const OWN_TEST = 'course/tests/1-log/ours.spec.ts';
 const ON_TIME = 'Submitted for grading';
-const LATE = {'Status': `${ON_TIME} - 1 day 23 hours late`, 'Last modified (submission)': on(2)};
 
 type Cells = Readonly<Record<string, string>>;
 
@@ -154,17 +152,6 @@ describe('the remedies for downloads and platforms', () => describeRemedies(FILE
       trial.edit({labs: {1: {points: 10, due: dueOn(1)}}});
       reportCourse(trial.open());
     },
-  },
-  'refunded-twice': {
-    settings: ON_MOODLE,
-    async raise(trial) {
-      await gradeMoodle(trial, LATE);
-      adjust(trial, 's101', '+2');
-      const extension = `Extension granted until: ${on(3, '12:00 PM')}`;
-      reportMoodle(trial, {...LATE, Status: `${ON_TIME} - ${extension}`});
-    },
-    advice: 'course undo NUMBER',
-    follow: trial => undoInCourse(trial.open(), 2),
   },
   'draft': {
     settings: ON_MOODLE,

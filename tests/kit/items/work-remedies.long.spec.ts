@@ -6,6 +6,7 @@ import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {excuseFromLabs} from '../../../harness/instructor/commands/course-excuse';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {LabFound, ScenarioFound} from '../../../harness/instructor/model/found';
@@ -227,13 +228,23 @@ describe('the remedies for work', () => {
         },
       },
       {
-        when: 'code that does not compile gets points by hand',
+        when: 'code that does not load gets points by hand',
         raise: trial =>
           judgeCleo(trial, withTests({verdict: 'failed', cause: 'fault', rule: UNREADABLE})),
         advice: 'give points or a comment by hand',
         follow: trial => adjustCleo(trial, '+3'),
       },
     ],
+    'refunded-twice': {
+      async raise(trial) {
+        await gradeTwo(trial);
+        await gradeCleo(trial, {points: 7, at: handedInOn(2)});
+        adjustCleo(trial, '+2');
+        extendDueDate(trial.open(), {student: 's102', lab: '1', time: '3d'});
+      },
+      advice: 'course undo NUMBER',
+      follow: trial => undoInCourse(trial.open(), 3),
+    },
     'suspect-code': {
       raise: trial =>
         judgeCleo(trial, {pastedCode: [{file: 'log.ts', firstLine: 3, lastLine: 40}]}),

@@ -2,7 +2,8 @@
  * What running one task came to, as far as a grade tells it.
  *
  * Promises: where a run had access to what stands in for earlier labs, nothing its code said is
- * kept. Such a failure has only its seed, its cause, and ids from the kit's table of rules.
+ * kept. Such a failure has only its seed, its cause, whether the code has loaded, and ids from the
+ * kit's table of rules.
  * Read next: lab-found.ts.
  */
 import {LOST_MEMBER} from '../../../host/added-members';
@@ -10,6 +11,7 @@ import {definedFields} from '../../../host/json';
 import {describeDifference} from '../../../host/same-again';
 import {RULE_TABLE} from '../../../rules/table';
 import {cut, escapeControls} from '../../../world/text-layout';
+import {failedToLoad} from '../../../scenario/outcome';
 import type {FailureReport, ScenarioResult, Verdict} from '../../../scenario/outcome';
 import {formOf, ruleOf} from '../../../world/broken-rule';
 import type {Told} from '../../model/found';
@@ -103,19 +105,20 @@ function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): 
   if (failure === undefined) return {};
   const cause = causeOf(failure);
   const seed = result.seedsRun > 1 || shown.seed !== 1 ? {seedFailed: shown.seed} : {};
+  const loading = failedToLoad(shown) && {isOfLoading: true as const};
   if (!mayTell) {
     const {rule = '', claim, facts} = failure.parts;
     if (JSON.stringify([claim, facts]).includes(LOST_MEMBER)) {
       return {...seed, cause, lacksMember: true, reason: LACKS_MEMBER};
     }
     return {
-      ...seed, cause, ...RULE_TABLE.has(rule) && {rule},
+      ...seed, cause, ...loading, ...RULE_TABLE.has(rule) && {rule},
       reason: `failed, also with stand-ins for earlier labs (${section})`,
     };
   }
   return {
     ...seed, cause, ...brokenBy(failure, result.name), reason: oneLine(failure.parts.claim),
-    token: failure.token, ...definedFields({isLucky: failure.parts.isLucky}),
+    token: failure.token, ...loading, ...definedFields({isLucky: failure.parts.isLucky}),
     text: safeFeedback.text({section, shown, ...result}),
     ...definedFields({card: safeFeedback.card({section, shown, ...result})}),
   };

@@ -56,7 +56,7 @@ export function unreadyFinding(task: Task, {reason, output}: NotBuilt): Finding 
   return {
     task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, isByLimit: true,
     told: {
-      cause: 'fault', rule: ruleOf(parts), reason: claim,
+      cause: 'fault', rule: ruleOf(parts), reason: claim, isOfLoading: true,
       text: [claim, ...lines.map(line => `  ${line}`)].join('\n'),
     },
   };

@@ -12,10 +12,12 @@ import type {Taken} from '../../intake/submission';
 import type {LabFound, SubmissionFound} from '../../model/found';
 import type {SandboxReport, Times} from '../../model/grade';
 import {labFilesOf} from '../../model/lab-files';
+import {listUntouchedFiles} from '../../model/untouched';
 import type {KnownVerdicts} from '../verdicts/known-verdicts';
 import {safeFeedback} from './failure-feedback';
 import type {FixFirstByLab} from './fix-first-by-lab';
-import {labFound} from './lab-found';
+import {isFull, labFound} from './lab-found';
+import type {LabFindings} from './lab-found';
 import type {LabStates} from './lab-states';
 
 interface GraderFacts {
@@ -85,5 +87,11 @@ function labsFound({taken, states, fixFirst, pastedCode}: GradingFacts): readonl
     }),
     checksum: checksumOf(taken.digest),
     ...pastedCode.length === 0 ? {} : {pastedCode},
+    ...noteUntouched(findings, taken),
   }));
+}
+
+function noteUntouched({lab, own}: LabFindings, {texts}: Taken): Pick<LabFound, 'untouchedFiles'> {
+  const untouchedFiles = isFull(own) ? [] : listUntouchedFiles(lab, texts);
+  return untouchedFiles.length === 0 ? {} : {untouchedFiles};
 }

@@ -152,7 +152,7 @@ function askAboutResubmission(fields: readonly Field[]): Question | undefined {
 function askAboutExcess(field: Field): Question | undefined {
   const {marked: {lab, pointsMax}, owner: {student}, stored} = field;
   const kind = findOutdatedIn(field)?.cause;
-  if (kind === 'above maximum') {
+  if (kind === 'risen' || kind === 'above maximum') {
     return {kind, text: `This mark ${OUTDATED_WORDS[kind]}.`, rows: [makeMarkRow(field)]};
   }
   const parts = stored!.kind === 'use' ? [stored!] : stored!.parts;

@@ -63,7 +63,7 @@ export interface ListedStudent {
   readonly file?: string;
   readonly sections: readonly string[];
   readonly isUnmarked: boolean;
-  /** Says why the tests gave no points, if a mark by hand should decide: 'does not compile'. */
+  /** Says why the tests gave no points, if a mark by hand should decide: 'does not load'. */
   readonly problem?: string;
 }
 
@@ -144,7 +144,7 @@ export interface Doubt {
   readonly subject: SubjectKey;
   readonly label: string;
   readonly kind:
-    'dispute' | 'other submission' | 'above maximum' | 'entered twice' | 'unsure score';
+    'dispute' | 'other submission' | 'risen' | 'above maximum' | 'entered twice' | 'unsure score';
   /** One sentence. */
   readonly text: string;
   readonly rows: readonly DoubtRow[];

@@ -10,7 +10,7 @@ import {computedOnce} from '../../../system/computed-once';
 import type {Grade} from '../../model/grade';
 import {withoutConfirmations} from '../../points/confirmations';
 import {findMarkedLabs} from '../../points/marked-by-hand';
-import {notLoaded} from '../../points/not-loaded';
+import {listUnloadedTests} from '../../points/not-loaded';
 import {listClassRows} from '../../reports/anonymous-view';
 import type {ClassRows} from '../../reports/anonymous-view';
 import {labState} from '../../reports/lab-states';
@@ -59,8 +59,8 @@ export function needsMarks(grade: Grade, lab: number, rows: ClassRows): boolean 
 export function findProblem({grades, lab}: MarkedLab, owner: StudentOwner): string | undefined {
   const {grade} = owner.student;
   const isRefused = labState(grade, lab) === 'refused';
-  const {scenarios = []} = grade.labs.find(graded => graded.lab === lab) ?? {};
-  if (!isRefused && scenarios.every(test => notLoaded(test) === undefined)) return undefined;
+  const unloaded = grade.labs.filter(graded => graded.lab === lab).flatMap(listUnloadedTests);
+  if (!isRefused && unloaded.length === 0) return undefined;
   if (findMarkedLabs(grades, grade).includes(lab)) return undefined;
-  return isRefused ? 'was refused' : 'does not compile';
+  return isRefused ? 'was refused' : 'does not load';
 }

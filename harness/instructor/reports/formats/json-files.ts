@@ -28,7 +28,7 @@ export function resultJson(whole: Grade): string {
     ...lab,
     scenarios: lab.scenarios.map(({
       card: _card, recording: _recording, isRuleOnly: _isRuleOnly, isLucky: _isLucky,
-      isMasked: _isMasked, ...test
+      isMasked: _isMasked, isOfLoading: _isOfLoading, ...test
     }) => test),
     fixFirst: lab.fixFirst && {...lab.fixFirst, quote: undefined},
   }));

@@ -7,8 +7,9 @@ import {checksumOf} from '../../../submission/checksum';
 import type {Grade, LabGrade} from '../../model/grade';
 import {NEEDS_BETTER_SANDBOX, waitsForSandbox} from '../../model/sandbox-identity';
 import type {ClassGrades} from '../../points/class-grades';
-import {findMarkedLabs, findRefusalTime} from '../../points/marked-by-hand';
-import {notLoaded} from '../../points/not-loaded';
+import {findOpen} from '../../points/confirmations';
+import {findMarkedLabs, findRefusalTime, LOW_SCORE} from '../../points/marked-by-hand';
+import {listUnloadedTests, readSyntaxError} from '../../points/not-loaded';
 import {ALL_LABS, joinLabs} from '../items/item';
 import type {ItemLabs, Subject} from '../items/item';
 import {unlessConfirmed} from '../items/make';
@@ -31,7 +32,7 @@ export interface FlaggedSubject extends Subject {
 /** A mark and a word for each, the most urgent first. */
 export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'word', string>>>> = {
   refused: {mark: '⊘', word: 'refused'},
-  compile: {mark: '!', word: 'code that does not compile'},
+  compile: {mark: '!', word: 'code that does not load'},
   files: {mark: '?', word: 'which file counts'},
   waiting: {mark: '…', word: 'not graded yet'},
   grader: {mark: '⚙', word: 'error of the grader'},
@@ -92,17 +93,41 @@ export function flagsOf(
 /** Leaves out the flags that staff have marked or confirmed. */
 export function findOpenFlags(grade: Grade, grades: ClassGrades): readonly FlaggedSubject[] {
   const {submission} = grade;
-  return flagsOf(grade, findMarkedLabs(grades, grade)).flatMap(subject => {
+  const settled = [...findMarkedLabs(grades, grade), ...findAcceptedLabs(grade, grades)];
+  const open = flagsOf(grade, settled).flatMap((subject): readonly FlaggedSubject[] => {
     const {flag} = subject;
-    if (flag === 'compile') return {...subject, submission};
+    if (flag === 'compile') return [{...subject, submission}];
     if (!CONFIRMABLE.includes(flag)) {
-      return {...subject, submission, labs: findLabsOfGradings(grade, flag, grades)};
+      return [{...subject, submission, labs: findLabsOfGradings(grade, flag, grades)}];
     }
     // A confirmation is stored with the first lab that has this fault, even if that is marked.
     const labs = findLabs(grade, subject).map(({lab}) => lab);
     const doubt = {kind: flag, facts: identifyWork(grade, subject, grades)};
     return unlessConfirmed({submission, labs}, doubt, grades)
-      .map(open => ({...open, ...subject}));
+      .map(coded => ({...coded, ...subject}));
+  });
+  return [...open, ...flagOtherUploads(grade, grades)];
+}
+
+/** Kits before 0.13.0 listed some code that does not load as a low score. */
+function findAcceptedLabs({labs}: Grade, grades: ClassGrades): readonly number[] {
+  const isAccepted = ({lab, checksum}: LabGrade): boolean =>
+    findOpen({kind: LOW_SCORE, lab, facts: [checksum]}, grades) === undefined;
+  return labs.filter(own => listUnloadedTests(own).length > 0 && isAccepted(own))
+    .map(({lab}) => lab);
+}
+
+/** A grade has the remarks on its last upload, but other uploads may count in other labs. */
+function flagOtherUploads(grade: Grade, grades: ClassGrades): readonly FlaggedSubject[] {
+  const {submission} = grade;
+  const gradingByDigest = new Map(grades.standingOf(grade).handIns.flatMap(({digest, grading}) =>
+    (grading === undefined || digest === grade.digest ? [] : [[digest, grading] as const])));
+  return [...gradingByDigest].flatMap(([digest, {unclearFiles = []}]) => {
+    if (unclearFiles.length === 0) return [];
+    const labs = grade.labs.filter(own => own.checksum === checksumOf(digest)).map(({lab}) => lab);
+    if (labs.length === 0) return [];
+    return unlessConfirmed({submission, labs}, {kind: 'files', facts: [digest]}, grades)
+      .map(coded => ({...coded, flag: 'files' as const, detail: unclearFiles.join('; ')}));
   });
 }
 
@@ -161,7 +186,7 @@ function identifyWork(
   ]);
 }
 
-/** A row still says that its code does not compile, after a mark has settled that. */
+/** A row still says that its code does not load, after a mark has settled that. */
 export function listSettledFlags(
   grade: Grade, markedLabs: readonly number[],
 ): readonly FlaggedSubject[] {
@@ -179,8 +204,8 @@ function flagUnjudgedLabs(grade: Grade, markedLabs: readonly number[]): readonly
 }
 
 function flagCompileError(graded: readonly LabGrade[]): readonly FlaggedSubject[] {
-  const errors = graded.flatMap(({lab, scenarios}) =>
-    scenarios.flatMap(test => notLoaded(test) ?? []).map(text => ({lab, text})));
+  const errors = graded.flatMap(own => listUnloadedTests(own)
+    .map(test => ({lab: own.lab, text: readSyntaxError(test) ?? test.reason ?? ''})));
   if (errors.length === 0) return [];
   const labs = [...new Set(errors.map(({lab}) => lab))];
   const place = `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;

@@ -93,21 +93,6 @@ export const FILE_KINDS = {
     example: 'You moved lab 1 from 16 to 19 October in Moodle, but not in course.json. Ada ' +
       'hands in on the 18th, and loses 20 % until you move it there too.',
   },
-  'refunded-twice': {
-    headline: 'a late penalty may have been given back twice',
-    withholds: 'students',
-    next: EXPLAIN,
-    explanation: 'These students have an extension in Moodle, which removes their late penalty. ' +
-      'They also have extra points in that lab. If you gave those points to make up for the ' +
-      'penalty, they now have too many.',
-    choices: [
-      'If the points were a refund, delete them on the student\'s page in: course open {lab}',
-      'If course history lists them as a change of their own, you can also run: course undo NUMBER',
-    ],
-    confirmIf: 'the points were for something else',
-    example: 'Ben has 8 of 10 because he was two days late, and you give him +2. Then Moodle ' +
-      'brings his extension, and he has 12.',
-  },
   'draft': {
     headline: 'graded, but only a draft in Moodle',
     withholds: 'students',

@@ -27,7 +27,7 @@ const REASON_WIDTH = 240;
 
 const FAULTS: Readonly<Record<FlagKind, Fault>> = {
   refused: {kind: 'not-judged', topic: 'refused', cause: 'The kit could not take these uploads'},
-  compile: {kind: 'not-judged', topic: 'does not compile', cause: 'This code does not compile'},
+  compile: {kind: 'not-judged', topic: 'does not load', cause: 'This code does not load'},
   files: {
     kind: 'not-judged', topic: 'unclear which file counts',
     cause: 'It is unclear which file of these uploads should count',

@@ -181,11 +181,12 @@ export const WORK_KINDS = {
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'The tests could not judge what these students meant to hand in. An upload was ' +
-      'refused, does not compile, lacks the lab\'s files, or has several candidates for one ' +
-      'file. So it may earn far less than the work deserves.',
+      'refused, lacks the lab\'s files, or has several versions of one file. Or its code does ' +
+      'not load, as after a syntax error or without a file that it imports. So it may earn far ' +
+      'less than the work deserves.',
     choices: [
       `If the work should count, repair it or ask for the right files. Then ${REPAIR}.`,
-      'If the code does not compile, or the only upload was refused, you can give points or a ' +
+      'If the code does not load, or the only upload was refused, you can give points or a ' +
         `comment by hand instead: ${OPEN}.`,
     ],
     confirmIf: 'the points should stay as they are',
@@ -276,5 +277,20 @@ export const WORK_KINDS = {
     ],
     example: 'You give Ada 3 points back for a slip. She then hands in a corrected file, which ' +
       'earns those points by itself. She has them twice until you remove your mark.',
+  },
+  'refunded-twice': {
+    headline: 'points may have been given back twice',
+    withholds: 'students',
+    next: EXPLAIN,
+    explanation: 'These students got extra points in a lab, and the lab\'s own points have risen ' +
+      'since. The usual causes are an extension, a later due date and a corrected test. If the ' +
+      'extra points made up for that loss, the students now have too many.',
+    choices: [
+      `If the points were a refund, delete them on the student's page in: ${OPEN}.`,
+      'If course history lists them as a change of their own, you can also run: course undo NUMBER',
+    ],
+    confirmIf: 'the points were for something else',
+    example: 'Ben has 8 of 10 because he was two days late, and you give him +2. Then a ' +
+      'colleague enters his extension, and he has 12.',
   },
 } as const satisfies Record<string, KindRow>;

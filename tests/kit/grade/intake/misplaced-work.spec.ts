@@ -5,9 +5,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {compile, root} from '../../../../harness/host/register.js';
+import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
 import {submissionsIn} from '../../../../harness/instructor/intake/class-folder';
 import {take} from '../../../../harness/instructor/intake/submission';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
+import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../../harness/system/write-files';
@@ -32,16 +35,83 @@ async function remarksOnDownload(files: Files, prefix: string): Promise<string> 
 const remarksOn = (files: Files): Promise<string> =>
   remarksOnDownload({'skeleton/commit.ts': given, ...files}, 'ada/');
 
+describe('another version of a finished file', () => {
+  const draft = `${solved};`;
+  const zipOf = (files: Readonly<Record<string, string>>): Uint8Array => zipSync(
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
+  const onCanvas = (files: Files): Promise<string> => remarksOnDownload(files, 'ada_1234_56');
+
+  it('is named in a zip beside it, on Moodle, on Canvas and in a plain folder', async () => {
+    for (const prefix of ['Ada Roe_501_assignsubmission_file/', 'ada_1234_5671_', 'ada/']) {
+      expect(await remarksOnDownload({'commit.ts': draft, 'work.zip': solvedZip}, prefix), prefix)
+        .to.equal('the upload has different versions of commit.ts, and work.zip/commit.ts was ' +
+          'not graded');
+    }
+  });
+
+  it('is named if it is a loose test or helper', async () => {
+    const tests = readKitFile('reference/tests/log.test.ts');
+    const zip = zipOf({
+      'commit.ts': `${solved}import '#solution/mine';`, 'mine.ts': 'f();',
+      'tests/log.test.ts': tests,
+    });
+    expect(await onCanvas({'71_log.test.ts': `${tests};`, '72_work.zip': zip}))
+      .to.include('versions of log.test.ts');
+    expect(await onCanvas({'71_mine.ts': 'g();', '72_work.zip': zip}))
+      .to.include('versions of mine.ts');
+  });
+
+  it('is not the skeleton, the same code, a test of the kit or an earlier hand-in', async () => {
+    for (const text of [given, '', `// Final.\r\n${solved.replaceAll('\n', '\r\n')}`]) {
+      expect(await onCanvas({'71_commit.ts': solved, '72_work.zip': zipOf({'commit.ts': text})}))
+        .to.equal('');
+    }
+    expect(await remarksOn({
+      'skeleton/commit.ts': draft, 'hand-in.zip': solvedZip, 'tests/4-commit/direct/commit.ts': ';',
+    })).to.equal('');
+  });
+
+  it('is named within one attempt, until a later one replaces the file', async () => {
+    const prefix = 'Lab 4_ada_attempt_2026-11-03-12-00-';
+    const both = {'00_commit.ts': draft, '00_work.zip': solvedZip};
+    expect(await remarksOnDownload({...both, '30_log.ts': ';'}, prefix)).to.include('work.zip');
+    expect(await remarksOnDownload({...both, '30_commit.ts': solved}, prefix)).to.equal('');
+  });
+});
+
+describe('work that a later attempt in Moodle has replaced', () => {
+  it('is graded too, if that attempt is the untouched skeleton', async () => {
+    const folder = makeTemporaryFolder('flotilla-misplaced-');
+    const listEarlier = async (...texts: readonly string[]): Promise<readonly string[]> => {
+      writeFilesInto(folder,
+        new Map(texts.map((text, n) => [`${n}/commit.ts`, Buffer.from(text)])));
+      const attempts = texts.map((_, n) => path.join(folder, String(n)))
+        .map(place => ({path: place, uploads: [{path: place, name: ''}], attemptAt: ''}));
+      const ada = {name: 'ada', platformName: {platform: 'moodle'} as const, attempts};
+      const rules = {labs: [findLab('4')], policy: DEFAULT_POLICY};
+      const rounds = await earlierRounds([{...ada, ...attempts.at(-1)!}], rules);
+      return rounds.map(({submissions}) => path.basename(submissions[0]!.path));
+    };
+    try {
+      expect(await listEarlier(solved, given, given)).to.deep.equal(['0']);
+      expect(await listEarlier(solved, given, `${solved};`)).to.deep.equal([]);
+    } finally {
+      removeFolder(folder);
+    }
+  });
+});
+
 describe('misplaced work', () => {
   for (const name of [
     'skeleton/Kim commit.ts', 'skeleton/commit (1).ts', 'skeleton/lab4.ts', 'skeleton/commit.js',
     'skeleton/commit.ts.bak', 'skeleton/commit', 'skeleton/tests/commit.ts', 'commit.ts',
     'done/skeleton/commit.ts', 'answer.txt', 'Commit.pdf',
   ]) {
-    it(`is named in ${name}, unless the lab's file is finished`, async () => {
+    it(`is named in ${name}, or as a version of a finished file`, async () => {
       expect(await remarksOn({[name]: solved}))
         .to.include('commit.ts is unfinished').and.include(`${name}, which was not graded`);
-      expect(await remarksOn({[name]: `${solved};`, 'skeleton/commit.ts': solved})).to.equal('');
+      expect(await remarksOn({[name]: `${solved};`, 'skeleton/commit.ts': solved}))
+        .to.match(/commit.*\.ts$/.test(name) ? /^the upload has different versions.*$/ : /^$/);
     });
   }
 

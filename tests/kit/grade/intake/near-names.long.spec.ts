@@ -119,11 +119,12 @@ describe('a near name', () => {
     expect(taken.renamed).to.deep.equal([]);
   });
 
-  it('counts for nothing beside the exact one', async () => {
+  it('is only named as another version beside the exact one', async () => {
     for (const near of SPELLINGS.map(spelling => spelling('log'))) {
       const taken = await handIn({'log.ts': 'exact', [near]: 'near'}, 'kim.zip');
       expect(taken.texts.get('log.ts')?.toString(), near).to.equal('exact');
-      expect([taken.renamed, taken.unclear]).to.deep.equal([[], []]);
+      expect(taken.renamed).to.deep.equal([]);
+      expect(taken.unclear.join(), near).to.include('different versions of log.ts');
     }
   });
 

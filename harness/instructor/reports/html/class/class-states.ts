@@ -5,7 +5,7 @@
  * are listed on the class's page and filter its table.
  * Read next: class-filters.ts, who-is-where.ts.
  */
-import {notLoaded} from '../../../points/not-loaded';
+import {listUnloadedTests} from '../../../points/not-loaded';
 import {describeRefusals, isKnownToHaveNothing, labState} from '../../lab-states';
 import {unsafeLabs} from '../../remarks';
 import type {Entry} from '../class-view';
@@ -19,7 +19,7 @@ export const STATES = {
   excused: 'excused',
   held: 'held back',
   unsafe: 'safety broken',
-  unloadable: 'does not compile',
+  unloadable: 'does not load',
   late: 'late',
   again: 'handed in again',
 } as const;
@@ -39,7 +39,7 @@ export function whereIn({grade, flags}: Entry, state: State): readonly number[] 
     case 'held': return whole(grade.held !== undefined);
     case 'unsafe': return unsafeLabs(grade);
     case 'unloadable': return grade.labs
-      .filter(({scenarios}) => scenarios.some(one => notLoaded(one) !== undefined))
+      .filter(lab => listUnloadedTests(lab).length > 0)
       .map(({lab}) => lab);
     case 'late': return grade.late.map(({lab}) => lab);
     case 'again': return grade.labs.filter(({handIns = []}) => handIns.length > 1)

@@ -9,7 +9,7 @@ import {readPlaces} from '../../../../report/failure-card';
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
 import {MISSING_FILE} from '../../../../scenario/fault-watch';
 import type {LabGrade, ScenarioGrade, StaffComment} from '../../../model/grade';
-import {hasBrokenFile, notLoaded} from '../../../points/not-loaded';
+import {hasBrokenFile, readSyntaxError} from '../../../points/not-loaded';
 import type {OwnMistake} from '../../../points/own-mistakes';
 import {putsDataAtRisk} from '../../../points/safety';
 import type {ExampleRun} from '../../example-runs';
@@ -28,6 +28,7 @@ import {replayPart, terminalText} from './failure-details';
 import type {Reader} from './reader';
 
 const QUOTE_MAX = {lines: 5, columns: 200};
+const OF_PROGRAM = 'program-speaks-the-protocol';
 const DOES_NOT_LOAD = 'A file does not load, or lacks an export';
 const LOSES_DATA = html` <span class="failed">This can lose data.</span>`;
 const RULE_ONLY = 'The run that found this is not shown, because it contains the solution of an ' +
@@ -48,7 +49,8 @@ export function problemCard(mistake: OwnMistake, setting: CardSetting): Content 
   const {isFirst, comments, reader} = setting;
   const notes = comments.map(({text}) => staffNote('From your instructor', text));
   const told = mistake.failures[0]!;
-  const isOfLoading = hasBrokenFile(told) && told.isRuleOnly !== true;
+  // Only the text has the compiler's output for a program in another language.
+  const isOfLoading = hasBrokenFile(told) && told.isRuleOnly !== true && told.rule !== OF_PROGRAM;
   const writeBody = isOfLoading ? loadErrorBody : failureBody;
   // The rule of a missing export is the one that the test happened to check.
   const hasOwnRule = isNotCompiling(mistake) || told.rule === MISSING_FILE;
@@ -65,11 +67,11 @@ function loadErrorBody({failures}: OwnMistake, setting: CardSetting): Content {
   const {pane, isFirst} = setting;
   const test = failures[0]!;
   const {card, reason = ''} = test;
-  const syntaxError = notLoaded(test)?.replace(/^skeleton\//, '');
+  const syntaxError = readSyntaxError(test)?.replace(/^skeleton\//, '');
   const claim = syntaxError === undefined ? reason
     : `${syntaxError}. No test that needs this file could run.`;
-  const [place] = card?.brokenFile === undefined ? readPlaces(notLoaded(test)?.split(': ', 1) ?? [])
-    : card.places;
+  const [place] = card?.brokenFile !== undefined ? card.places
+    : readPlaces(readSyntaxError(test)?.split(': ', 1) ?? []);
   if (place !== undefined && isFirst) pane.markSuspect(place);
   const code = place === undefined ? NOTHING : html`<p><b>Look at:</b> ${
     pane.linkTo(place, placeInWords(place))}.</p>${pane.quote(place) ?? NOTHING}`;

@@ -170,7 +170,7 @@ function listNotices(grade: Grade, flags: readonly FlaggedSubject[]): readonly C
     notices.push(html`<li><b>Held back:</b> ${brief(grade.held, 600)}
 <span class="quiet">No gradebook has this grade, and its student has no page.</span></li>`);
   }
-  // A refusal is above, and a file that does not compile has a card.
+  // A refusal is above, and a file that does not load has a card.
   for (const {flag, detail} of flags.filter(own => !['refused', 'compile'].includes(own.flag))) {
     const {mark, word} = FLAG_WORDS[flag];
     notices.push(html`<li><b>${mark} Needs a look, ${word}:</b> ${brief(detail, 1000)}</li>`);

@@ -63,7 +63,7 @@ describe('a file that cannot be loaded', () => {
 
   it('must be settled before the upload, and is no lesson for the class', () => {
     const text = textOf(pages.get('report/index.html') ?? '');
-    expect(text).to.match(/Labs 3, 4: not judged: does not compile .* finn : terms\.ts:37: Param/)
+    expect(text).to.match(/Labs 3, 4: not judged: does not load .* finn : terms\.ts:37: Param/)
       .and.not.include('Show in class');
     expect(textOf(pages.get('report/lab-1.html') ?? ''))
       .to.include('Nothing needs a look in this lab. 1 item elsewhere in the course')
