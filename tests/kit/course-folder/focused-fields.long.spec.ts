@@ -46,7 +46,8 @@ describe('an entry with the focus, while another tab saves it,', () => {
   }
 
   const open = useTabs(async () => {
-    const trial = await makeGradedTrial();
+    const trial =
+      await makeGradedTrial({columns: {review: {points: 5, title: 'Code review', lab: 1}}});
     saved = new TrialPage(trial);
     saved.add('Ada', COMMENT, 'Tidy.');
     saved.add('mistake', COMMENT, 'See Figure 2.');

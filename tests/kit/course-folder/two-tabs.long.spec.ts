@@ -28,7 +28,7 @@ describe('marking in two tabs', () => {
   }
 
   const open = useTabs(async () => {
-    trial = await makeGradedTrial();
+    trial = await makeGradedTrial({columns: {review: {points: 5, title: 'Code review', lab: 1}}});
     trial.handIn('pair/s103+s104', 7, {version: `${BREAKS}\nconst a = 1;`});
     await trial.grade(1, 'pair');
     trial.handIn('lab2/s102', 9);
@@ -275,6 +275,20 @@ describe('a key on the marking page, with a colleague in another tab,', () => {
     await sees(bar(mine), 'Saved.');
     expect([MIDTERM, REVIEW_MARK].map(at => saved.read('Cleo', at))).to.deep.equal(['17.5', '4']);
     saved.set('Cleo', REVIEW_MARK, '');
+  });
+
+  it('opens the adjustment with m in a lab that has no column of its own', async () => {
+    const {columns} = trial.open().policy;
+    saved.set('Cleo', MIDTERM, '17.5');
+    trial.edit({columns: {midterm: {points: 20}}});
+    try {
+      const mine = await open('submissions/s102.html');
+      await mine.keyboard.type('m4');
+      expect(await entry(mine, 'Adjustment').locator('input').first().inputValue()).to.equal('4');
+      await mine.keyboard.press('Escape');
+    } finally {
+      trial.edit({columns});
+    }
   });
 
   const marks = [

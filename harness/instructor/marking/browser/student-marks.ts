@@ -38,9 +38,10 @@ export class StudentMarks {
     session.follow(() => this.drawLinks());
   }
 
-  /** Opens the first column, which is the lab's own if it has one, or else the adjustment. */
+  /** Opens the lab's first column, or else the adjustment. A slip must not replace a midterm. */
   openMark(): void {
-    this.editors.open(this.listEntries()[0]!.address);
+    const own = this.session.lab.columns.find(({isShared}) => !isShared);
+    this.editors.open(own === undefined ? {kind: 'adjustment'} : {kind: 'column', name: own.name});
   }
 
   openAdjustment(): void {
