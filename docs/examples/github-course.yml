@@ -21,8 +21,8 @@ on:
     inputs:
       labs: {description: 'The labs to grade, such as 1 or 3-4', required: true}
       download: {description: 'The zip, tgz or folder with the submissions', required: true}
-      roster: {description: 'A roster with the hand-in times, if the download has none'}
-      moodle: {description: 'The grading worksheet of Moodle, which has the hand-in times'}
+      roster: {description: 'A roster with the submission times, if the download has none'}
+      moodle: {description: 'The grading worksheet of Moodle, which has the submission times'}
 permissions:
   contents: read
 env:

@@ -19,8 +19,8 @@ on:
     inputs:
       lab: {description: 'The lab to grade, such as 1', required: true}
       download: {description: 'The zip, tgz or folder with the submissions', required: true}
-      roster: {description: 'A roster with the hand-in times, if the download has none'}
-      moodle: {description: 'The grading worksheet of Moodle, which has the hand-in times'}
+      roster: {description: 'A roster with the submission times, if the download has none'}
+      moodle: {description: 'The grading worksheet of Moodle, which has the submission times'}
 permissions:
   contents: read
 jobs:

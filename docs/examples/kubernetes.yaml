@@ -9,9 +9,9 @@
 # The Dockerfile beside this file builds the image. The volume holds the course folder raft26/ and the
 # download. For pods on several machines it needs the access mode ReadWriteMany.
 #
-# The lab and the download go into `command` below. With a late rule, add --roster or --moodle, unless
-# the download has the hand-in times. When the Job is over, merge on any machine that sees the volume.
-# This names parts that failed:
+# The lab and the download go into `command` below. With a late rule, add --roster or --moodle,
+# unless the download has the submission times. When the Job is over, merge on any machine that sees
+# the volume. This names parts that failed:
 #
 #   npx flotilla course merge --course /volume/raft26
 #

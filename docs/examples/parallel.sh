@@ -5,7 +5,7 @@
 #
 # What follows the two folders are options of `grade`. Start it again whenever something has changed:
 # every part looks at its students, and grades only what is new. With a late rule, the download or
-# a roster must have the hand-in times.
+# a roster must have the submission times.
 #
 # With --sshloginfile <file>, or --sshlogin <machine>, the parts go to other machines. These need
 # Node.js, rsync, the kit and the submissions, at the same paths as here. Journals come back.

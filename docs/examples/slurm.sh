@@ -7,7 +7,7 @@
 # Further words are options of `grade`, or after "merge" those of `grade merge`. Run it in the kit's
 # folder, on a file system that all machines see. A part that was killed goes on where it was: start
 # the array again, as after each change. SUBMISSIONS, PARTS and RESULTS name the folders. With a late
-# rule, the download or a roster must have the hand-in times.
+# rule, the download or a roster must have the submission times.
 #
 # For a course, set COURSE to its folder. The words are then those of `course grade`, and all parts
 # write into the course's own results/:
