@@ -15,11 +15,14 @@ import {addRelease} from './make/release-list';
 import {commandNames, commandOfLine, programIn} from './taken-lines';
 
 const RELEASE_ROW = /^\| (\S+) \| (\S+) \| ([0-9a-f]{7,8}) \|$/gm;
+const SECTION = /^## (\d\S*) (.*)\n\n(.*)/gm;
 
 describe('the record of releases', () => {
   const changelog = readKitFile('CHANGELOG.md');
   const rows = [...changelog.matchAll(RELEASE_ROW)]
     .map(([, version = '', date = '', commit = '']) => ({version, date, commit}));
+  const sections = [...changelog.matchAll(SECTION)]
+    .map(([, version = '', dates = '', opening = '']) => ({version, dates, opening}));
 
   it('has the commits in the changelog\'s table of releases', () => {
     const commits = rows.map(({commit}) => commit);
@@ -27,16 +30,26 @@ describe('the record of releases', () => {
     expect(commits, 'add a row to "Releases" in CHANGELOG.md').to.include.members(RELEASES);
   });
 
+  it('has a section for each of the two newest versions, which opens with what is new', () => {
+    const {version: newest} = JSON.parse(readKitFile('package.json')) as {version: string};
+    const versions = [...new Set([newest, ...rows.map(({version}) => version)])];
+    expect(sections.map(({version}) => version)).to.deep.equal(versions.slice(0, 2));
+    for (const {version, opening} of sections) expect(opening, version).to.equal('### New');
+  });
+
   it('has a commit of every version but the newest', () => {
-    const [, ...versions] = changelog.match(/(?<=^## )\d\S*/gm) ?? [];
+    const [newest = '', ...older] = sections.map(({version}) => version);
+    const minors = Array.from({length: Number(newest.split('.')[1]) - 1}, (_, at) => at + 1);
+    const versions = [...older, ...minors.map(minor => `0.${minor}.0`)];
     expect(versions).to.include('0.1.0');
     expect(rows.map(({version}) => version)).to.include.members(versions);
   });
 
-  it('has each release\'s date in the heading of its version', () => {
+  it('has each release\'s date in the table, and the same in the heading of its version', () => {
     for (const {version, date} of rows) {
-      const heading = changelog.split('\n').find(line => line.startsWith(`## ${version} (`));
-      expect(heading ?? '', `the heading of ${version}`).to.include(date);
+      expect(date, `the date of ${version}`).to.match(/^\d{4}-\d\d-\d\d$/);
+      const section = sections.find(one => one.version === version);
+      if (section !== undefined) expect(section.dates, version).to.include(date);
     }
   });
 

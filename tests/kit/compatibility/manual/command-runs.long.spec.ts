@@ -14,7 +14,10 @@ import {resetOutputs, writeReaderFiles} from './reader-files';
 import {OWN_LAB_PAGE} from './snippets';
 
 /** Other tests follow these pages in order. */
-const GUIDES = [OWN_LAB_PAGE, 'docs/first-term.md'];
+const GUIDES = [
+  OWN_LAB_PAGE, 'docs/first-term.md', 'docs/canvas.md', 'docs/gradescope.md', 'docs/moodle.md',
+  'docs/plain-folder.md',
+];
 
 /** These lines are only parsed here. Each row says why. */
 const NOT_RUN: readonly (readonly [RegExp, string])[] = [
