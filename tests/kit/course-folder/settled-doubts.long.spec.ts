@@ -109,7 +109,8 @@ describe('in a course,', () => {
       ['id;right;questions\ns100;1.234;2.000', true],
       ['id,right,questions\ns100,1.000,8', false],
       ['id,right,questions,room\ns100,2.0,5,8', false],
-      ['id;right;questions\ns100;2;5;8', false],
+      ['id;right;questions;room\ns100;2;5;8', false],
+      ['id;right;questions\ns100;2;5;8', true],
       ['id,right,questions,points\ns100,2,5,4\ns101,0,5,0', false],
     ] as const) {
       it(`is ${isListed ? '' : 'not '}seen in the exam ${JSON.stringify(list)}`, () => {
