@@ -20,8 +20,8 @@ import type {Snippet} from './snippets';
 type Fields = Record<string, unknown>;
 
 const COURSE_PAGES = [
-  'docs/canvas.md', 'docs/course.md', 'docs/first-term.md', 'docs/moodle.md',
-  'docs/plain-folder.md',
+  'docs/canvas.md', 'docs/course.md', 'docs/first-term.md', 'docs/gradescope.md',
+  'docs/moodle.md', 'docs/plain-folder.md',
 ];
 const FIELDS_BY_CALL = new Map([['start', ['command']], ['snapshot', ['index', 'data']]]);
 const TIMER: Input = {kind: 'timer', nowMs: 0};
