@@ -69,8 +69,8 @@ export function submissionsNamed(
   }
   if (all.length > 0) return all;
   if (listTestUploads(folder, pattern).length > 0) {
-    throw new WrongUse(`"${named}" has only the upload of Canvas's test student, who is left ` +
-      'out of a class. To try that upload, use flotilla grade-one');
+    throw new WrongUse(`"${named}" has only the submission of Canvas's test student, who is ` +
+      'left out of a class. To try that submission, use flotilla grade-one');
   }
   throw new WrongUse(`no submission (a folder, a zip or a tarball) is in "${named}"`);
 }

@@ -124,7 +124,7 @@ function addMoodleCommands(course: Command): void {
     .description('send a lab\'s grades and feedback pages to the course\'s Moodle')
     .argument('<lab>', 'the lab')
     .option('--dry-run', 'only show what would change')
-    .option('--yes', 'do not ask for confirmation')
+    .option('--yes', 'do not ask first')
     .action(lazily(() =>
       require('./course-upload') as typeof import('./course-upload'), 'courseUploadCommand'));
   addCourseCommand(course, 'token')
@@ -255,7 +255,7 @@ function addHistoryCommands(course: Command): void {
   addCourseCommand(course, 'forget')
     .description('permanently remove a student\'s data from the course')
     .argument('<student>', STUDENT)
-    .option('--yes', 'do not ask for confirmation')
+    .option('--yes', 'do not ask first')
     .option('--readmit', 'let a forgotten student be listed and graded again')
     .action(lazily(undo, 'courseForgetCommand'));
   addCourseCommand(course, 'compact')

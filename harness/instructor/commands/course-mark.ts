@@ -79,7 +79,7 @@ export function markFromSheet(
     ...sheet.notes,
     ...notesOnUnread(sheet),
     ...notes,
-    ...naming('Confirmed', confirmed.map(entry => describeMark(before, entry))),
+    ...naming('Kept', confirmed.map(entry => describeMark(before, entry))),
     ...warnings,
     ...warnOfLostSigns(compared, before),
     ...news ? [...notesOnDisputes(grades, news), ...notesOnMarking(grades, news)] : [],

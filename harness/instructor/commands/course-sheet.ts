@@ -61,8 +61,9 @@ export function writeSheet(
   writeWhole(file, text);
   if (out === undefined) keepOutOfGit(path.dirname(file));
 
-  const rows = `${counted(mistakeCount, 'mistake')} and ${counted(studentCount, 'student')}`;
-  print(escapeControls(`Wrote ${shown}, with ${rows}.`));
+  const mistakes =
+    mistakeCount === 0 ? '' : ` and for ${counted(mistakeCount, 'mistake')} that the tests found`;
+  print(escapeControls(`Wrote ${shown} for ${counted(studentCount, 'student')}${mistakes}.`));
   const argument = /\s/.test(shown) ? `"${shown}"` : shown;
   print('Fill it in with a spreadsheet, and save it as CSV. Then run:');
   print(escapeControls(`  npx flotilla course mark ${argument}`));

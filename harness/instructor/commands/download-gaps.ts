@@ -31,8 +31,8 @@ interface Gap extends Pick<StudentLab, 'grade' | 'lab'> {
   readonly line: HandIn;
 }
 
-const LACKING = 'By today\'s policy, an attempt may count that is not graded with its time yet';
-const UNRECORDED = 'An older kit did not record all attempts, so another one may count';
+const LACKING = 'By today\'s policy, a submission may count that is not graded with its time yet';
+const UNRECORDED = 'An older kit did not record all submissions, so another one may count';
 const LEFT_OUT = 'The lab was worth 0 points when the download was graded';
 
 /** @param listsAllOlder also lists an older download's students who have a punctual result. */

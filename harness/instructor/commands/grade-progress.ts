@@ -99,7 +99,7 @@ export class GradeProgress implements RunWatcher {
     let count = 0;
     let done = 0;
     const show = (suffix = ''): void => {
-      const line = `Earlier attempts, round ${round} of ${roundCount}: ${done} of ${count} done`;
+      const line = `Earlier submissions, round ${round} of ${roundCount}: ${done} of ${count} done`;
       if (this.isWatched) progress.show(line);
       else print(`  ${line}${suffix}`);
     };
@@ -145,5 +145,5 @@ export class GradeProgress implements RunWatcher {
 function knownIn({labs, times}: Grade): string {
   const known = Object.values(times?.known ?? {}).reduce((sum, count) => sum + count, 0);
   const all = labs.reduce((sum, {scenarios}) => sum + scenarios.length, 0);
-  return known === 0 ? '' : `, ${known} of ${all} verdicts known from the same code`;
+  return known === 0 ? '' : `, ${known} of ${all} test results reused from identical code`;
 }

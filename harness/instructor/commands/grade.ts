@@ -170,7 +170,7 @@ export async function runGrading(given: Grading, words?: ProgressWords): Promise
     if (earlier.length > 0) {
       // A run without a sandbox stops here, before it announces any grading.
       await planRun(setup.run);
-      print('Earlier attempts are graded first, because a later one is late, unreadable, ' +
+      print('Earlier submissions are graded first, because a later one is late, unreadable, ' +
         `withdrawn, untouched or of another lab: ${nameList([...earlier.at(-1)!.only])}`);
     }
     for (const [index, {submissions, only}] of earlier.entries()) {

@@ -82,7 +82,7 @@ function findChange(version: GroupVersion, handIn: HandIn, people: People): Chan
   const differences = [
     ...joined.length + left.length === 0 ? [] : [`its group now has ${listLabels(members)}`],
     ...strangers.length === 0 ? []
-      : [`${listLabels(strangers)} may have joined its group after the upload`],
+      : [`${listLabels(strangers)} may have joined its group after it was handed in`],
   ];
   if (differences.length === 0) return undefined;
   return {

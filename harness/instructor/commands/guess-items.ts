@@ -98,9 +98,9 @@ function findSuppliedWorkItems(grades: ClassGrades): readonly Item[] {
   return advisingItem({
     cause: 'These labs have code in a broken earlier lab\'s file, so points won on stand-ins may ' +
       'be unearned, and failures may not be the lab\'s fault',
-    advice: 'read the files in hand-ins/CHECKSUM/, then run course adjust with 0 or a ' +
-      'correction, and put the checksum in the reason; without a course, give an override in the ' +
-      'policy',
+    advice: 'read the files in hand-ins/CHECKSUM/, then run course adjust with 0 to keep the ' +
+      'points or with the difference, and put the checksum in the reason; without a course, give ' +
+      'an override in the policy',
   }, subjects, 'stand-in-points');
 }
 

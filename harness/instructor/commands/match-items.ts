@@ -51,7 +51,7 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
       const {submission} = part.handIn;
       const shown = how === 'by name alone' ? `${submission} as ${listOwners(part)}` : submission;
       return describeOwners(part.handIn, grades)
-        .map(owner => ({...owner, shown, detail: `uploaded as "${submission}"`}));
+        .map(owner => ({...owner, shown, detail: `handed in as "${submission}"`}));
     });
     const items =
       withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
@@ -66,8 +66,8 @@ function findDisputedOwners(grades: ClassGrades): readonly Item[] {
   const subjects = listStandingParts(grades.people)
     .filter(({sighting}) => sighting.confirmed === 'disputed')
     .map(({handIn}) => ({...describeHandIn(handIn, grades), name: handIn.submission}));
-  const what = 'Two clones have confirmed different students for these uploads, so they count ' +
-    'for nobody yet';
+  const what = 'Two clones have confirmed different students for these submissions, so they ' +
+    'count for nobody yet';
   return listingItem(what, subjects, 'guessed-owner',
     'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers)');
 }
@@ -78,5 +78,5 @@ function listOwners({owners}: TeamPart): string {
 
 function withRemedy(how: MatchKind, grades: ClassGrades): string {
   const options = listOwnerOptions(grades);
-  return `${OPENINGS[how]} (to confirm or correct them, grade again with ${options})`;
+  return `${OPENINGS[how]} (to name the students yourself, grade again with ${options})`;
 }

@@ -26,7 +26,7 @@ import {
 } from '../reports/items/make';
 import {NO_TERM} from '../reports/senders';
 
-const UNTIL_THEN = `Until then, the senders are no students. ${NO_TERM}`;
+const UNTIL_THEN = `Until then, these submissions are unmatched. ${NO_TERM}`;
 
 const labsByGrades = new WeakMap<ClassGrades, ReadonlyMap<Person, readonly number[]>>();
 
@@ -117,8 +117,8 @@ function offerMatches(matches: readonly LeftMatch[], grades: ClassGrades): reado
     const doubt =
       {kind: 'matched by name alone', lab: assignment[0], people: [student], facts: [submission]};
     const parts = [{...part, named: [student]}];
-    const cause = 'A student of the same name was taken off students.csv, so this upload counts ' +
-      'for nobody yet';
+    const cause = 'A student of the same name was taken off students.csv, so this submission ' +
+      'counts for nobody yet';
     const detail = `it may be from ${studentLabel(student, [])}`;
     const subject = {...describeHandIn(part.handIn, grades), name: submission, detail};
     const [item] = listingItem(cause, [subject], 'unknown-sender');

@@ -44,7 +44,7 @@ function describeLoss(place: LabOfTeam): readonly Subject[] {
     // A partner's upload has an item of its own.
     if (losesToRival(place)) return [];
     const detail = `checksum ${counted} has the untouched ${file} and earns ${points}, but an ` +
-      `earlier upload earns ${pointsOfTests(without, lab)}`;
+      `earlier submission earns ${pointsOfTests(without, lab)}`;
     const doubt = {kind: 'untouched', facts: [counted]};
     return unlessConfirmed(describeWork(grade.submission, lab, detail), doubt, grades);
   }

@@ -28,7 +28,7 @@ interface Rival {
   readonly points: number;
 }
 
-const DIFFERENT_WORK = 'Members of one team have uploaded different work';
+const DIFFERENT_WORK = 'Members of one team have handed in different work';
 
 export function findRivalUploads(grades: ClassGrades): readonly Item[] {
   const subjects = grades.grades
@@ -58,7 +58,7 @@ function describeRivals(place: LabOfTeam): readonly (Subject & {readonly isLoss:
   const doubt = {kind: 'rivals', people: team, facts: [rivals.map(({handIn}) => handIn.digest)]};
   const named = rivals.map(({handIn}, position) => `${handIn.submission} ${scores[position]}`);
   const shown = `lab ${lab}, ${named.join(' and ')}`;
-  const detail = `the upload ${named.join(', and ')}`;
+  const detail = `the submission ${named.join(', and ')}`;
   const subject = {submission: grade.submission, shown, detail, labs: [lab]};
   return unlessConfirmed(subject, doubt, grades).map(open => ({...open, isLoss}));
 }

@@ -19,7 +19,7 @@ export function findUndatedWork(grades: ClassGrades): readonly Item[] {
   return [...byLab].flatMap(([lab, own]) => {
     const waiting = own.map(({grade}) => grade);
     const subjects = waiting.map(({submission}) => withTeam({submission, labs: [lab]}, grades));
-    const cause = `Lab ${lab} is graded, but its points wait for a hand-in time`;
+    const cause = `Lab ${lab} is graded, but its points wait for a submission time`;
     const advice = adviseOnTimes(lab, waiting, grades);
     const details = [cause, ...notesOnRosterRows(lab, grades)];
     const what = [...details, advice, 'Waiting'].join('. ');

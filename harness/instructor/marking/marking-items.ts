@@ -196,10 +196,10 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
     const verb = unmarked.length === 1 ? 'has' : 'have';
     const column = lab === undefined ? oneLine(title) : `lab ${lab}'s ${oneLine(title)}`;
     const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${column}`;
-    const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
+    const text = `${headline}, so their totals leave it out (enter a mark or 0 with course ` +
       `open or course sheet): ${nameBySection(unmarked)}`;
-    const details = [`Others have a mark for ${column}. Until these students have one, it is ` +
-      'not in their maximum'];
+    const details = [`Others have a mark for ${column}. Until these students have one, their ` +
+      'totals leave it out'];
     const about = listSubjects(unmarked, labs);
     return {kind: 'unmarked', topic: `"${oneLine(title)}"`, labs, about, text, details} as const;
   });

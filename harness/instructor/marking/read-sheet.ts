@@ -211,7 +211,7 @@ class SheetReader {
       [DISPUTE_WORDS, ...Object.values(OUTDATED_WORDS)].some(words => text.includes(words));
     if (text !== '' && !isFromKit) {
       this.unread.push(`row ${this.table.rows[index]!.number} has "${oneLine(text, 40)}" under ` +
-        `"${TITLES.dispute}", but only the single word "${KEEP}" confirms a row`);
+        `"${TITLES.dispute}", but only the single word "${KEEP}" keeps a row's marks`);
     }
     return false;
   }

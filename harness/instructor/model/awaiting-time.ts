@@ -13,5 +13,5 @@ export function isAwaitingTime({awaitingTime = [], override}: Grade, lab?: numbe
 
 export function awaitedTimeSentences({awaitingTime = []}: Grade): readonly string[] {
   return awaitingTime.map(lab =>
-    `Lab ${lab} has no hand-in time yet, so its points and the total are not final.`);
+    `Lab ${lab} has no submission time yet, so its points and the total are not final.`);
 }

@@ -33,7 +33,7 @@ export function withoutStaff(download: WhoIsWho, lists: Lists): WhoIsWho {
   const submissions = download.submissions.filter(({name}) => !names.includes(name));
   if (submissions.length === 0) {
     throw new WrongUse(`only staff have handed in (${nameList(names)}), and they are left out of ` +
-      'a class. To try such an upload, use flotilla grade-one');
+      'a class. To try such a submission, use flotilla grade-one');
   }
   return {
     ...download, submissions,

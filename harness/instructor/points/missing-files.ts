@@ -16,7 +16,7 @@ import {isProgramFile, PROGRAM_FOLDERS, splitPath} from '../../submission/file-r
 import type {LabFound} from '../model/found';
 import type {LabGrade, ScenarioGrade} from '../model/grade';
 
-export const UPLOAD_LACKS = 'Your upload lacks';
+export const UPLOAD_LACKS = 'Your submission lacks';
 
 /** This captures 'terms.ts' in the claim of scenario/broken-file.ts. */
 const MISSING_CLAIM = /^The file skeleton\/(.+?) is missing(?= — )/;
@@ -25,7 +25,7 @@ const HINTS_FOR_UPLOADS: readonly (readonly [atHome: RegExp, graded: string])[] 
   [/^Get it back with .*, or correct the import\.$/, 'Hand it in too, or correct the import.'],
   [/^Get it back with .*/, 'Look for that file in your copy, and hand it in with the others.'],
   [/^Rename skeleton\/(.+) to skeleton\/(.+)\.$/, 'If $1 is that file, hand it in as $2.'],
-  [/^The file has no code\. .*/, 'The file in your upload has no code. Was it saved at the time?'],
+  [/^The file has no code\. .*/, 'The file in your submission has no code. Had you saved it?'],
 ];
 /** This matches the hint of a report, with the lines over which it is wrapped. */
 const HINT_LINES = /^Hint {4}.*(?:\n {8}.*)*/m;

@@ -207,8 +207,12 @@ export function reasonsForChange(old: LabGrade, lab: LabGrade): readonly LabReas
   return [...ofLab, ...ofTests, ...gone];
 }
 
-function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): readonly string[] {
-  if (capped === undefined) return old.capped === undefined ? [] : ['no longer capped'];
+function changedCap(old: LabGrade, now: LabGrade): readonly string[] {
+  const {lab, points, capped, safetyBroken = []} = now;
+  if (capped === undefined) {
+    // The end of a cap is no reason for points that fell.
+    return old.capped === undefined || points < old.points ? [] : ['the safety cap is lifted'];
+  }
   const parts = capped.parts?.map(({part}) => `${lab}${part}`).join(' and ');
   const news = safetyBroken.filter(name => old.safetyBroken?.includes(name) !== true);
   if (old.capped === undefined) {

@@ -80,7 +80,7 @@ function noteOn(grade: Grade): string {
 function noteChanges(grade: Grade): readonly string[] {
   const {awaitingTime} = grade;
   return [
-    ...awaitingTime === undefined ? [] : [`no hand-in time for ${labsInWords(awaitingTime)}`],
+    ...awaitingTime === undefined ? [] : [`no submission time for ${labsInWords(awaitingTime)}`],
     ...noteLines(listChanges(grade)),
   ];
 }
@@ -95,7 +95,7 @@ function newsOf(grade: Grade): string | undefined {
   if (slips.length > 0) return `look at it: ${slips[0]}`;
   if (override !== undefined) return `by hand: ${override.why}`;
   if (handedInNothing === true) {
-    if (grade.maybeAlso !== undefined) return 'an upload of this name waits';
+    if (grade.maybeAlso !== undefined) return 'an unmatched submission may be theirs';
     if (isKnownToHaveNothing(grade)) return 'nothing was handed in';
     return grade.unwitnessed ? 'no submission, and no 0 yet' : 'no submission is graded yet';
   }

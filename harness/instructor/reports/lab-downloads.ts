@@ -161,15 +161,15 @@ function doubtPartners(
   grades: ClassGrades, uploads: readonly PlatformUpload[], labs: readonly number[],
 ): readonly Item[] {
   const what = 'feedback.zip: the kit cannot tell whether these pages reach the whole team';
-  const remedy = 'In an individual assignment, only the uploader gets hers. To reach all, run ' +
-    `course report ${labs.join()} --moodle worksheet.csv, with a worksheet that has the class ` +
-    'list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No submission" the ' +
-    'page that grades.csv names. A group assignment avoids this';
+  const remedy = 'In an individual assignment, only the student who handed in gets a page. To ' +
+    `reach all, run course report ${labs.join()} --moodle worksheet.csv, with a worksheet that ` +
+    'has the class list\'s e-mails or ids. Or mail the partners whom Moodle lists with "No ' +
+    'submission" the page that grades.csv names. A group assignment avoids this';
   const people = [...new Set(uploads.flatMap(({unsure = []}) => unsure))];
   const uploadByGrade = new Map(uploads.flatMap(({name, unsure = []}) =>
     unsure.flatMap(person => grades.gradeOf(person) ?? []).map(grade => [grade, name] as const)));
   const about = [...uploadByGrade]
-    .map(([{submission}, name]) => ({submission, detail: `uploaded as ${name}`, labs}));
+    .map(([{submission}, name]) => ({submission, detail: `handed in as ${name}`, labs}));
   const doubt = {kind: 'partners', people, lab: Math.max(...labs), facts: []};
   return listingItem(what, uploads.map(({name}) => ({name, labs})), 'no-page', remedy)
     .flatMap(item => offerConfirmation({...item, about, file: 'feedback.zip'}, doubt, grades));

@@ -18,7 +18,7 @@ export function noticesOnUpload(labs: readonly LabGrade[]): readonly BrokenNotic
 
 /** Returns 'the upload lacks terms.ts', or nothing. */
 export function describeMissingFiles({missingFiles}: LabGrade): readonly string[] {
-  return missingFiles === undefined ? [] : [`the upload lacks ${LIST.format(missingFiles)}`];
+  return missingFiles === undefined ? [] : [`the submission lacks ${LIST.format(missingFiles)}`];
 }
 
 export function listMissingFileSentences(labs: readonly LabGrade[]): readonly string[] {

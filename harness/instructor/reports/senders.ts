@@ -37,10 +37,10 @@ export function sendersInWords(
   const waitingCount = count(grades.filter(isWaitingSender));
   const students = counted(count(grades) - waitingCount, 'student');
   if (waitingCount === 0) return students;
-  const waiting = counted(waitingCount, 'waiting sender');
+  const waiting = counted(waitingCount, 'unmatched student');
   return waitingCount === count(grades) ? waiting : `${students} and ${waiting}`;
 }
 
 /** Every item about waiting senders says this. */
-export const NO_TERM = 'They have no 0 for missing work, even if an earlier report had one, ' +
-  'and their maximum has only the labs that they have handed in';
+export const NO_TERM = 'The total under each of these names covers only the labs that were ' +
+  'handed in. A missing lab is left out for now, even if an earlier report gave it a 0';

@@ -61,7 +61,7 @@ export function listTimesMakers(grades: ClassGrades): readonly ReportMaker[] {
 export function notesOnRosterRows(lab: number, grades: ClassGrades): readonly string[] {
   const rows = listRows(grades).filter(row => row.lab === lab && row.download !== undefined);
   return [...Map.groupBy(rows, ({download}) => download)].map(([download, own]) =>
-    `Several downloads have an upload by ${nameList(own.map(({label}) => label))}. The roster ` +
+    `Several downloads have a submission by ${nameList(own.map(({label}) => label))}. The roster ` +
     `asks for the time of the one in ${download}, so give it with that download`);
 }
 

@@ -189,7 +189,7 @@ describe('an anonymous class', () => {
       const page = readPage('report/lab-1');
       const headlines = [
         'Not judged: refused', 'does not load (2)', 'unclear which file counts (2)',
-        'met an error of the grader', 'a pass was not confirmed (2)', 'pasted from the kit (2)',
+        'met an error of the grader', 'failed the recheck (2)', 'pasted from the kit (2)',
         'Unusually similar code',
       ];
       for (const headline of headlines) expect(page).to.include(headline);

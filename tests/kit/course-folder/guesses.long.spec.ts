@@ -71,7 +71,7 @@ describe('an input with two readings', () => {
         trial.handIn('second/s100', 10, {day: 9});
         await trial.grade(lab, 'second', timeRoster(handedInOn(0)));
         expect(status()).to.include(REUSED).and.include('(s100): 10 November')
-          .and.include(`a hand-in time is probably wrong (withholds lab ${lab})`);
+          .and.include(`a submission time is probably wrong (withholds lab ${lab})`);
         await trial.grade(lab, 'second', timeRoster(handedInOn(1)));
         expect(status()).not.to.include(REUSED);
       });
@@ -399,8 +399,9 @@ describe('an input with two readings', () => {
       ['14', '15', '16', '2', '3', '4', '5'].join('\n'));
     for (const name of ['anna-lee', '14-2', '15-16', '3+4', '5']) trial.handIn(`first/${name}`, 8);
     await trial.grade(1, 'first');
-    expect(status()).to.include('by name alone. - 14: uploaded as "14-2" - 2: uploaded as "14-2" ' +
-      '- 11: uploaded as "anna-lee" - 12: uploaded as "anna-lee" course confirm');
+    expect(status())
+      .to.include('by name alone. - 14: handed in as "14-2" - 2: handed in as "14-2" ' +
+      '- 11: handed in as "anna-lee" - 12: handed in as "anna-lee" course confirm');
   });
 
   it('lists the lines of an exam that contradict each other or the header', () => {

@@ -139,7 +139,7 @@ describe('a lab\'s files for upload', () => {
     const TO_BEN = 'Participant_101_assignsubmission_file';
 
     const findUnsure = (): string | undefined =>
-      /cannot tell whether.*?uploaded as (.*?_file)/.exec(readStatus())?.[1];
+      /cannot tell whether.*?handed in as (.*?_file)/.exec(readStatus())?.[1];
 
     async function confirmUnsure(): Promise<void> {
       const code = /cannot tell whether.*course confirm (\w{6})/.exec(readStatus())![1]!;

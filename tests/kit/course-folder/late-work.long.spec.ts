@@ -175,7 +175,7 @@ describe('late work in an earlier lab\'s file', () => {
     sinon.stub(process, 'on');
     const printed = await printedBy(() => gradeCourse(course.open(), request,
       setup => runGrading({...setup, run: {...setup.run, grader, kitDigest: 'code 1'}})));
-    expect(printed).to.include('Earlier attempts, round 1 of 1: 1 of 1 done (s100)');
+    expect(printed).to.include('Earlier submissions, round 1 of 1: 1 of 1 done (s100)');
   });
 
   it('dates lab 7 in a roster of clones, and is pointed out for lab 3', async () => {

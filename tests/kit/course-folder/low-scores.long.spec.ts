@@ -101,7 +101,7 @@ describe('a written lab that earns less than half', () => {
     expect(fullStatusLines(trial.open()).join()).not.to.include('does not load');
     const [slip, missing] = listItems();
     expect(slip).to.include('compile').and.not.include('s101');
-    expect(missing).to.match(/s101\): 7b: 0 of 10, the upload lacks .*\.ts/)
+    expect(missing).to.match(/s101\): 7b: 0 of 10, the submission lacks .*\.ts/)
       .and.not.include('compile');
   });
 

@@ -51,7 +51,7 @@ describe('namesakes in a course', () => {
       await reportWith(KIM, ADA);
       expect(trial.listTotals('s1')).to.deep.equal([0]);
       expect(await trial.report())
-        .to.match(/s1 .*an upload of this name waits/);
+        .to.match(/s1 .*an unmatched submission may be theirs/);
       expect(trial.readStatus()).to.include(LEFT)
         .and.not.match(/Several students|not in students.csv/);
       const [, code] = /same name was taken.*?course confirm (\w{6})/.exec(trial.readStatus())!;

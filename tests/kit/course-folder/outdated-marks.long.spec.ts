@@ -68,7 +68,7 @@ describe('a mark', () => {
     const fresh = await newSheet();
     expect(fresh.row('s101')['to settle']).to.equal('adjustment was given on another submission');
     expect(await fresh.give()).to.include('Nothing is new');
-    expect(await fresh.keep('s101').give()).to.include('Confirmed').and.include('Upload');
+    expect(await fresh.keep('s101').give()).to.include('Kept: ').and.include('Upload');
     expect(await fresh.give()).to.include('Nothing is new');
     await undo();
     expect(listed()).to.deep.equal(['s101 adjustment']);

@@ -200,7 +200,7 @@ describe('a save on a page', () => {
     page.set('Ada', onLine(2), 'Still wrong.');
     await resubmit('s100');
     page.set('Ada', onLine(2), 'Still wrong.');
-    expect(await (await TrialSheet.write(trial)).keep('s100').give()).to.include('Confirmed');
+    expect(await (await TrialSheet.write(trial)).keep('s100').give()).to.include('Kept: ');
     expect(comments('s100')).to.have.length(2);
     expect(page.read('Ada', onLine(2))).to.equal('Still wrong.');
   });

@@ -149,6 +149,6 @@ describe('the checks of a course\'s grading', () => {
 
   it('let a class pass whose files only look late, because its points wait', async () => {
     handIn('it', CLASS, {begun: [1], day: 20});
-    expect(await grade('1', 'it', {fileTimes: false})).to.include('wait for a hand-in time');
+    expect(await grade('1', 'it', {fileTimes: false})).to.include('wait for a submission time');
   });
 });

@@ -87,9 +87,9 @@ describe('a sender', () => {
       expect(page.describe().mistakes[0]!.studentCount).to.equal(5);
       const [file] = fs.readdirSync(`${trial.folder}/results/report/mistakes`);
       expect(textOf(trial.read(`results/report/mistakes/${file}`)))
-        .to.include('5 students and 2 waiting senders made this mistake');
+        .to.include('5 students and 2 unmatched students made this mistake');
       trial.corrections[1] = 1;
-      expect(await trial.regrade()).to.include('of 5 students and 2 waiting senders moved');
+      expect(await trial.regrade()).to.include('of 5 students and 2 unmatched students moved');
     });
 
     it('adds no mistake of her own to the class page', async () => {

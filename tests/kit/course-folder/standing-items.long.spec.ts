@@ -196,7 +196,7 @@ describe('an item of a course', () => {
     trial.handIn('lab1/Ada Lovelace', 8);
     trial.handIn('lab1/s101', 7);
     expect(await trial.grade(1, 'lab1')).to.include('Matched by name alone');
-    await expectStanding(MATCH, 'uploaded as "Ada Lovelace"');
+    await expectStanding(MATCH, 'handed in as "Ada Lovelace"');
     const roster = trial.write('roster.csv', 'file,id\nAda Lovelace,s100\n');
     await trial.grade(1, 'lab1', {roster});
     expect(find(MATCH)).to.equal(undefined);

@@ -16,7 +16,7 @@ import {beginShortcuts, endShortcuts} from './trial-shortcuts';
 
 const UPLOAD = /\. Upload /;
 const LATE = /Canvas marks these late/;
-const WAITS = /points wait for a hand-in time/;
+const WAITS = /points wait for a submission time/;
 const OTHER_ZONE = /graded under another time zone/;
 const ROSTER = 'results/report/missing-times-1.csv';
 

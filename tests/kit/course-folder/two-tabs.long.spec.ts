@@ -89,7 +89,7 @@ describe('marking in two tabs', () => {
     await entry(first, LINE_COMMENT).locator('textarea').fill('Sorts ');
     await click(entry(first, LINE_COMMENT), 'Save');
     await sees(first, 'This item has changed in the rubric');
-    await click(first, 'Use the changed item');
+    await click(first, 'Use the changed rubric item');
     await sees(entry(first, LINE_COMMENT), '-2 · Sorts');
     expect(listItems('Sorts')).to.deep.equal(['-2 Sorts']);
 
@@ -100,7 +100,7 @@ describe('marking in two tabs', () => {
     await sees(entry(first, LINE_COMMENT).getByRole('alert'), '-2 · Sorts twice');
     expect(listItems('Sorts')).to.deep.equal(['-2 Sorts twice']);
     colleague.editItem('Sorts twice', {value: ''});
-    await click(first, 'Use the changed item');
+    await click(first, 'Use the changed rubric item');
     await sees(first, 'This item has been removed from the rubric');
     expect(listItems('Sorts')).to.deep.equal([]);
     await click(first, 'Add it to the rubric again');

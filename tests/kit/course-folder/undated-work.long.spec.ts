@@ -18,7 +18,7 @@ import {
 } from './trial-course';
 
 const RULE = {late: {penaltyPerDay: 0.1}};
-const WAITS = /Lab 1 is graded, but its points wait for a hand-in time\..*--roster.*--at\b/;
+const WAITS = /Lab 1 is graded, but its points wait for a submission time\..*--roster.*--at\b/;
 
 describe('work without a hand-in time', () => {
   let trial: TrialCourse;
@@ -150,14 +150,14 @@ describe('work without a hand-in time', () => {
       await grade('second', {at: handedInOn(0)}, 2);
       const totals = Object.values(rowOfAda('totals.csv')).slice(-4);
       expect(totals.slice(0, 3)).to.deep.equal(['', '9', '']);
-      expect(totals[3]).to.include('Lab 1 has no hand-in time yet');
+      expect(totals[3]).to.include('Lab 1 has no submission time yet');
       expect(rowOfAda('grades.csv'))
         .to.include({'total': '', 'final lab 1': '', 'final lab 2': '9'});
       expect(rowsIn('moodle.csv').map(row => row['Email address']))
         .to.include(emailOf(1)).and.not.include(emailOf(0));
       expect(() => trial.read('results/gradescope/s100.json')).to.throw(/ENOENT/);
       expect(trial.read('results/gradescope/s101.json')).to.include('"score": 7');
-      expect(trial.read('results/report/all.html')).to.include('Lab 1 waits for a hand-in time');
+      expect(trial.read('results/report/all.html')).to.include('Lab 1 waits for a submission time');
     });
 
     it('leaves the total to an override', async () => {
@@ -238,7 +238,7 @@ describe('work without a hand-in time', () => {
       flotilla(['grade', 'merge', out, '--policy', policy, ...words]).out;
     const totals = (folder: string): readonly unknown[] =>
       classGradesInFolder(folder)!.grades.map(own => gradebookPoints(own));
-    expect(merge('--out', out)).to.include('wait for a hand-in time');
+    expect(merge('--out', out)).to.include('wait for a submission time');
     expect(totals(out)).to.deep.equal([undefined, undefined]);
     merge('--out', out, '--file-times');
     expect(totals(out)).to.deep.equal([6, 7]);

@@ -166,7 +166,7 @@ describe('the remedies for people, settings and the record', () => describeRemed
     advice: '--roster roster.csv', follow: trial => gradeWithRoster(trial, 'homework,s104'),
   }, {
     when: 'she has joined', raise: trial => gradeUploads(trial, ['s100', 's105']),
-    advice: 'add her to students.csv',
+    advice: 'add them to students.csv',
     follow(trial) {
       editFile(trial, 'students.csv', /$/, 'Fay Orr,4105,s105,fay@school.example,Raft,,,,\r\n');
       report(trial);

@@ -123,7 +123,7 @@ describe('a class that changes in Moodle', () => {
   it('notices a swap before the first fetch, which a roster corrects for good', async () => {
     moodle.swap('ben', 'dan');
     await fetch();
-    expect(listTexts().join()).to.match(/dan.* may have joined its group after the upload/);
+    expect(listTexts().join()).to.match(/dan.* may have joined its group after it was handed in/);
     const lines = ['ada', 'ben', 'cleo', 'dan']
       .map((login, place) => `${FOLDERS[place >> 1]},${login}@uni.example\n`);
     await fetch({roster: trial.write('roster.csv', `file,email\n${lines.join('')}`)});

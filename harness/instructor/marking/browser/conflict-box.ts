@@ -35,7 +35,7 @@ function onwardButton({cause, theirs}: Conflict, choices: ConflictChoices): HTML
   if (choices.isLineUnseen) return actButton('Show the new code', () => location.reload());
   if (cause !== 'item') return actButton('Save mine', choices.saveMine);
   if (theirs.value === '') return actButton('Add it to the rubric again', choices.saveMine);
-  return actButton('Use the changed item', choices.takeItem);
+  return actButton('Use the changed rubric item', choices.takeItem);
 }
 
 function describe(name: string, value: EntryValue): readonly HTMLElement[] {

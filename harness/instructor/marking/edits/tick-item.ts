@@ -23,9 +23,9 @@ import type {Ticking} from './protocol';
 export function planTicking(plan: Plan, {item: id, isGiven, places, seen}: Ticking): string {
   const {marked, owner} = plan;
   const field = findField(marked, RUBRIC_OWNER, {kind: 'comment', id});
-  if (owner.student === undefined) throw new WrongUse('only a student can get an item');
+  if (owner.student === undefined) throw new WrongUse('only a student can get a rubric item');
   if (field.stored?.id !== id || field.stored.isRemoved || !isSameValue(readValue(field), seen)) {
-    throw new WrongUse('this item has just changed, so read it and try again');
+    throw new WrongUse('this rubric item has just changed, so read it and try again');
   }
   if (hasOtherWork({...field, owner}, seen)) {
     throw new WrongUse('another submission counts now, so reload the page');

@@ -192,7 +192,7 @@ function tellLoneMembers(
     const open = canvasWork?.findOpen({kind: 'group', facts: [submission]}, grades.get(row));
     if (canvasWork !== undefined && open === undefined) return [];
     return {
-      submission, shown: `${submission} (${shown})`, detail: `uploaded as ${submission}`,
+      submission, shown: `${submission} (${shown})`, detail: `handed in as ${submission}`,
       labs: labs.map(({lab}) => lab), ...canConfirm && open,
     };
   });
@@ -202,7 +202,8 @@ function tellLoneMembers(
   const cause = 'look like groups, and Canvas names only one member';
   tell(`canvas.csv: ${listed(listShown(groups))}: these ${cause}. ${remedy}`, {
     ...summarizeSubjects(groups, 'team-differs'), file: 'canvas.csv',
-    details: [`Their uploads ${cause}`, remedy], confirmsAs: 'groups', isConfirmedWithoutLabs: true,
+    details: [`Their submissions ${cause}`, remedy],
+    confirmsAs: 'groups', isConfirmedWithoutLabs: true,
   });
 }
 

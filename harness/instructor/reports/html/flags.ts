@@ -36,7 +36,7 @@ export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'wor
   files: {mark: '?', word: 'which file counts'},
   waiting: {mark: '…', word: 'not graded yet'},
   grader: {mark: '⚙', word: 'error of the grader'},
-  unconfirmed: {mark: '≠', word: 'not confirmed'},
+  unconfirmed: {mark: '≠', word: 'failed the recheck'},
   pasted: {mark: '≡', word: 'pasted from the kit'},
   sandbox: {mark: '⚠', word: 'weak sandbox'},
 };

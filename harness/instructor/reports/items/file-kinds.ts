@@ -97,11 +97,11 @@ export const FILE_KINDS = {
     headline: 'graded, but only a draft in Moodle',
     withholds: 'students',
     next: EXPLAIN,
-    explanation: 'These students uploaded their files, but never pressed "Submit assignment". ' +
-      'The kit has graded the files, and the points count.',
+    explanation: 'These students saved their files in Moodle, but never pressed "Submit ' +
+      'assignment". The kit has graded the files, and the points count.',
     choices: ['If a draft should not count, run: course withdraw STUDENT {lab}'],
     confirmIf: 'the drafts should count',
-    example: 'Ben uploads a solution that earns 8 points, and forgets to submit it. He keeps the ' +
+    example: 'Ben saves a solution that earns 8 points, and forgets to submit it. He keeps the ' +
       '8 unless you withdraw it.',
   },
   'no-column': {
@@ -125,12 +125,12 @@ export const FILE_KINDS = {
     headline: 'their row is missing or in doubt',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The kit finds a student\'s row by her id or e-mail, and otherwise by her name. ' +
-      'For these students it found no row, several rows, or one with another id. Their points ' +
-      'would not arrive, or might go to a namesake.',
+    explanation: 'The kit finds a student\'s row by their id or e-mail, and otherwise by their ' +
+      'name. For these students it found no row, several rows, or one with another id. Their ' +
+      'points would not arrive, or might go to a namesake.',
     choices: [
-      `If the student is new or suspended, check that the platform lists her. ${REFRESH}`,
-      'Give her the id or e-mail that the platform has in students.csv, and run: course report',
+      `If the student is new or suspended, check that the platform lists them. ${REFRESH}`,
+      'Put the id or e-mail that the platform has into students.csv, and run: course report',
     ],
     confirmIf: 'the rows are right, or you enter these points yourself',
     example: 'Tia enrols in week 3, but your export from Canvas is from week 1. Her 4 points ' +
@@ -239,16 +239,16 @@ export const FILE_KINDS = {
     headline: 'feedback.zip may not bring them their whole page',
     withholds: 'nothing',
     next: EXPLAIN,
-    explanation: 'The platform hands out a page only as the answer to an upload, and a group ' +
+    explanation: 'The platform hands out a page only as the answer to a submission, and a group ' +
       'gets one page for all its members. So feedback.zip may not reach these students, or lacks ' +
       'what is theirs alone. Their grades are not affected.',
     choices: [
-      'Mail each student her own page from results/feedback/.',
-      'If she has since handed in on the platform, grade a new download: ' +
+      'Mail each student their own page from results/feedback/.',
+      'If they have since handed in on the platform, grade a new download: ' +
         'course grade {lab} DOWNLOAD',
     ],
     confirmIf: 'you have sent the pages',
-    example: 'Cleo mailed you her work, so Canvas has no upload to answer. You mail her ' +
+    example: 'Cleo mailed you her work, so Canvas has no submission to answer. You mail her ' +
       'feedback/s102.html.',
   },
 } satisfies Record<string, KindRow>;

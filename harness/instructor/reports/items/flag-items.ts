@@ -26,11 +26,13 @@ interface Fault {
 const REASON_WIDTH = 240;
 
 const FAULTS: Readonly<Record<FlagKind, Fault>> = {
-  refused: {kind: 'not-judged', topic: 'refused', cause: 'The kit could not take these uploads'},
+  refused: {
+    kind: 'not-judged', topic: 'refused', cause: 'The kit could not take these submissions',
+  },
   compile: {kind: 'not-judged', topic: 'does not load', cause: 'This code does not load'},
   files: {
     kind: 'not-judged', topic: 'unclear which file counts',
-    cause: 'It is unclear which file of these uploads should count',
+    cause: 'It is unclear which file of these submissions should count',
   },
   waiting: {
     kind: 'not-graded', cause: 'These programs need a better sandbox than the grading had',
@@ -41,7 +43,7 @@ const FAULTS: Readonly<Record<FlagKind, Fault>> = {
     remedy: 'Repeat that grading, and report a bug in the kit if the error returns',
   },
   unconfirmed: {
-    kind: 'suspect-code', topic: 'a pass was not confirmed',
+    kind: 'suspect-code', topic: 'failed the recheck',
     cause: 'These tests passed, but not when each server had a process of its own',
   },
   pasted: {

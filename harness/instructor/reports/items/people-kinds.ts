@@ -7,10 +7,11 @@ import {EXPLAIN} from './kind-row';
 import type {KindRow} from './kind-row';
 
 const ADD_SENDER =
-  'If the sender has joined the class, add her to students.csv, and run: course report';
-const WITHDRAW_UPLOAD = 'If the upload should count for nobody, run: course withdraw NAME {lab}';
-const GIVE_MOODLE_KEY = 'If she is in students.csv, give her line the e-mail that Moodle has, or ' +
-  'her number there in a column "Moodle id". Then run: course grade {lab}';
+  'If it is from a new student, add them to students.csv, and run: course report';
+const WITHDRAW_UPLOAD =
+  'If the submission should count for nobody, run: course withdraw NAME {lab}';
+const GIVE_MOODLE_KEY = 'If they are in students.csv, give their line the e-mail that Moodle ' +
+  'has, or their number there in a column "Moodle id". Then run: course grade {lab}';
 
 export const PEOPLE_KINDS = {
   'record': {
@@ -58,11 +59,11 @@ export const PEOPLE_KINDS = {
     headline: 'students.csv may not be read as you meant',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'students.csv says who is in the class, and the kit matches every upload ' +
+    explanation: 'students.csv says who is in the class, and the kit matches every submission ' +
       'against it. If it is misread, points or due dates can go to the wrong student.',
     choices: ['Correct students.csv, or export it again. Then run: course report'],
-    example: 'Ada (s17) and Ben (s18) have the same e-mail in students.csv. An upload under that ' +
-      'address could be from either of them.',
+    example: 'Ada (s17) and Ben (s18) have the same e-mail in students.csv. A submission under ' +
+      'that address could be from either of them.',
   },
   'teams-file': {
     headline: 'the file of teams may have a mistake',
@@ -83,13 +84,13 @@ export const PEOPLE_KINDS = {
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'Nobody else is in this tutor group, and course.json does not name it. If it is ' +
-      'a typing error, the student lacks the due dates of her real group.',
+      'a typing error, the student lacks the due dates of their real group.',
     choices: [
       'Correct the group in students.csv, and run: course report',
       'If the group is right, add "NAME": {"labs": {}} to "sections" in course.json.',
     ],
     example: 'The group Friday has two more days for lab 1. Ada is listed in "Firday", so her ' +
-      'upload on Friday counts as two days late.',
+      'submission on Friday counts as two days late.',
   },
   'exam-list': {
     headline: 'check the list of an exam or a hunt',
@@ -106,38 +107,39 @@ export const PEOPLE_KINDS = {
       'exam until you correct the line.',
   },
   'unknown-sender': {
-    headline: 'the kit cannot tell whose upload this is',
+    headline: 'the kit cannot tell whose submission this is',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The upload\'s name fits no student in students.csv, or it fits several. So its ' +
-      'points are in no gradebook. It may be from any student who seems to have handed in nothing.',
+    explanation: 'The submission\'s name fits no student in students.csv, or it fits several. So ' +
+      'its points are in no gradebook. It may be from any student who seems to have handed in ' +
+      'nothing.',
     choices: [
       'If it is from a student in the class, write a roster.csv with the columns file and id, ' +
-        'and a line for the upload. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
+        'and a line for the submission. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
       'For a download from Moodle, you can give its grading worksheet with --moodle instead.',
       ADD_SENDER, WITHDRAW_UPLOAD,
     ],
     fetchChoices: [ADD_SENDER, GIVE_MOODLE_KEY, WITHDRAW_UPLOAD],
     confirmIf: 'it is from the student who is named above',
-    example: 'Eve uploads lab 1 as "homework", and earns 8. She has no points until a roster has ' +
-      'the line "homework,s104".',
+    example: 'Eve hands in lab 1 as "homework", and earns 8. She has no points until a roster ' +
+      'has the line "homework,s104".',
   },
   'guessed-owner': {
-    headline: 'the upload was matched to them without an id',
+    headline: 'their submission was matched without an id',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The upload has no id or e-mail, so the kit went by its name. A wrong match ' +
+    explanation: 'The submission has no id or e-mail, so the kit went by its name. A wrong match ' +
       'gives one student\'s points to another. Even a full name may be that of a namesake ' +
       'who is not in students.csv yet.',
     choices: [
       'To name the student yourself, write a roster.csv with the columns file and id, and a line ' +
-        'for the upload. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
+        'for the submission. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
       'For a download from Moodle, you can give its grading worksheet with --moodle instead.',
     ],
     fetchChoices: [GIVE_MOODLE_KEY],
-    confirmIf: 'each upload is from the student beside it',
-    example: 'An upload called "anna-lee" counts for the two students with the logins anna and ' +
-      'lee. But it may be from Anna Lee, who is in the class too.',
+    confirmIf: 'each submission is from the student beside it',
+    example: 'A submission called "anna-lee" counts for the two students with the logins anna ' +
+      'and lee. But it may be from Anna Lee, who is in the class too.',
   },
   'anonymous': {
     headline: 'the platform hides the names',
@@ -152,8 +154,8 @@ export const PEOPLE_KINDS = {
       'On Moodle, the grading worksheet takes points without names. Run: course grade {lab} ' +
         'DOWNLOAD --moodle WORKSHEET',
     ],
-    example: 'The upload anon_x9Yab earns 8, and you add 1 for its style. After you grade the ' +
-      'download with names, Ada has 9.',
+    example: 'The submission anon_x9Yab earns 8, and you add 1 for its style. After you grade ' +
+      'the download with names, Ada has 9.',
   },
   'ownerless': {
     headline: 'marks on anonymous work reach no student',
@@ -175,7 +177,7 @@ export const PEOPLE_KINDS = {
     next: EXPLAIN,
     explanation: 'The download and your file of teams disagree about who worked together, a ' +
       'download names only a part of a team, or a group in Moodle has changed since it handed ' +
-      'in. A student may then have another team\'s points, or lack those of her own.',
+      'in. A student may then have another team\'s points, or lack those of their own.',
     choices: [
       'If your file of teams is wrong, correct it, and run: course report --anyway',
       'If the download is wrong, write a roster.csv with the columns file and id, and a line for ' +
@@ -183,19 +185,19 @@ export const PEOPLE_KINDS = {
       'After a fetch from Moodle, leave out DOWNLOAD.',
     ],
     confirmIf: 'the right students have the points',
-    example: 'pairs.csv has Ada with Ben, but her upload is called "s100+s104". Eve (s104) gets ' +
-      'its 8 points, and Ben gets none.',
+    example: 'pairs.csv has Ada with Ben, but her submission is called "s100+s104". Eve (s104) ' +
+      'gets its 8 points, and Ben gets none.',
   },
   'left': {
     headline: 'taken off students.csv, but has work or marks',
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'A student who is not in students.csv is in no report and no upload. The kit ' +
-      'keeps her work, and it counts again if she returns. It asks because a line may have been ' +
-      'lost, or her id may have changed.',
+      'keeps their work, and it counts again if they return. It asks because a line may have ' +
+      'been lost, or their id may have changed.',
     choices: [
-      'If she is still in the class, put her back into students.csv, and run: course report',
-      'If she has a new id, write the old one into a column "former id" of students.csv.',
+      'If they are still in the class, put them back into students.csv, and run: course report',
+      'If they have a new id, write the old one into a column "former id" of students.csv.',
     ],
     confirmIf: 'the student has left the class',
     example: 'Ben has 7 points in lab 1. You export the class list with a filter that leaves him ' +
@@ -209,7 +211,7 @@ export const PEOPLE_KINDS = {
       'whom the student has handed in everything. Under a team\'s name, it can apply to former ' +
       'members too.',
     choices: [
-      'If it is for one student, add "alone": true to her entry under "students" in course.json.',
+      'If it is for one student, add "alone": true to their entry under "students" in course.json.',
       'If it is for both, give the partner the same entry.',
       'If the entry has a team\'s name, replace it with an entry for each student\'s id.',
     ],
@@ -234,8 +236,8 @@ export const PEOPLE_KINDS = {
     headline: 'the grade is held back',
     withholds: 'nothing',
     next: EXPLAIN,
-    explanation: 'course.json has "held" for this student. She gets no feedback page, and no ' +
-      'upload has her points. A grade that you have already uploaded stays on the platform.',
+    explanation: 'course.json has "held" for this student. They get no feedback page, and no ' +
+      'upload has their points. A grade that you have already uploaded stays on the platform.',
     choices: ['To release a grade, remove its "held" from course.json, and run: course report'],
     example: 'You hold Kim\'s grade until you have talked to her on Monday. canvas.csv has the ' +
       'other 41 students.',

@@ -68,7 +68,7 @@ export const WORK_KINDS = {
       's103 1. His maximum is 8 points lower, and he gets no 0.',
   },
   'no-time': {
-    headline: 'the points wait for a hand-in time',
+    headline: 'the points wait for a submission time',
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'The course has a late penalty, and this work was first graded after its ' +
@@ -87,7 +87,7 @@ export const WORK_KINDS = {
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'The kit does not know when this work was handed in. It goes by Canvas\'s LATE ' +
-      'mark or by the dates of the files, so the late penalty may be wrong.',
+      'label or by the dates of the files, so the late penalty may be wrong.',
     choices: [
       'Write the real times into a roster, and grade the same download again: course grade ' +
         '{lab} DOWNLOAD --roster FILE. On Canvas, SpeedGrader shows the times.',
@@ -98,7 +98,7 @@ export const WORK_KINDS = {
       'he was three days late. With that time in the roster, he loses 30%.',
   },
   'odd-time': {
-    headline: 'a hand-in time is probably wrong',
+    headline: 'a submission time is probably wrong',
     withholds: 'students',
     next: EXPLAIN,
     explanation: 'This time decides a late penalty, and does not fit what else the kit knows. It ' +
@@ -107,7 +107,7 @@ export const WORK_KINDS = {
       'Correct the time in the roster, and grade the same files again: course grade {lab} ' +
         'DOWNLOAD --roster FILE. Write times as 2026-11-30 23:59.',
       `For one student's work, run: ${GRADE_ONE}. If you have repaired ` +
-        'her files, add a second to the original\'s time.',
+        'the files, add a second to the original\'s time.',
     ],
     confirmIf: 'the time is right',
     example: 'The roster has 2025 for Ada in place of 2026. Her work seems a year early, ' +
@@ -122,14 +122,14 @@ export const WORK_KINDS = {
     choices: [
       WITHDRAW_ONE,
       `If a time is wrong, grade those files again: ${GRADE_ONE}.`,
-      'If one partner\'s upload is meant for both, grade it in a folder that has both ids as its ' +
-        'name, such as s1+s2.',
+      'If one partner\'s submission is meant for both, grade it in a folder that has both ids as ' +
+        'its name, such as s1+s2.',
     ],
     fetchChoices:
       [WITHDRAW_ONE, 'If a late submission should count, run: course extend STUDENT {lab} DATE'],
     confirmIf: 'the right submission counts',
-    example: 'Ada uploads her team\'s work, which earns 8 points. An hour later her partner Ben ' +
-      'uploads an old copy, which earns 3. The later one counts until you withdraw it.',
+    example: 'Ada hands in her team\'s work, which earns 8 points. An hour later her partner Ben ' +
+      'hands in an old copy, which earns 3. The later one counts until you withdraw it.',
   },
   'late-input': {
     headline: 'a change after the deadline cost nothing',
@@ -170,8 +170,8 @@ export const WORK_KINDS = {
       'the reference\'s files. Here such a file also has code of the later lab. So the score may ' +
       'be too high or too low, and only a reader can tell.',
     choices: [
-      'Read the files in hand-ins/CHECKSUM/. Then enter a correction, or 0 if the score is ' +
-        'right, with the checksum in the reason: course adjust STUDENT {lab} 0 "read CHECKSUM".',
+      'Read the files in hand-ins/CHECKSUM/. Then enter an adjustment, or 0 to keep the points, ' +
+        'with the checksum in the reason: course adjust STUDENT {lab} 0 "read CHECKSUM".',
     ],
     example: 'Ada\'s log.ts fails lab 1, and also has her code for lab 7. With the reference\'s ' +
       'log.ts in its place, lab 7 wins 2 points that she may not have earned.',
@@ -180,18 +180,18 @@ export const WORK_KINDS = {
     headline: 'not judged: {topic}',
     withholds: 'students',
     next: EXPLAIN,
-    explanation: 'The tests could not judge what these students meant to hand in. An upload was ' +
-      'refused, lacks the lab\'s files, or has several versions of one file. Or its code does ' +
-      'not load, as after a syntax error or without a file that it imports. So it may earn far ' +
-      'less than the work deserves.',
+    explanation: 'The tests could not judge what these students meant to hand in. A submission ' +
+      'was refused, lacks the lab\'s files, or has several versions of one file. Or its code ' +
+      'does not load, as after a syntax error or without a file that it imports. So it may earn ' +
+      'far less than the work deserves.',
     choices: [
       `If the work should count, repair it or ask for the right files. Then ${REPAIR}.`,
-      'If the code does not load, or the only upload was refused, you can give points or a ' +
+      'If the code does not load, or the only submission was refused, you can give points or a ' +
         `comment by hand instead: ${OPEN}.`,
     ],
     confirmIf: 'the points should stay as they are',
-    example: 'Cleo uploads a PDF of her code, which is refused. She mails log.ts, and you grade ' +
-      'it with the time of her upload. She gets 8 points.',
+    example: 'Cleo hands in a PDF of her code, which is refused. She mails log.ts, and you grade ' +
+      'it with the time of her PDF. She gets 8 points.',
   },
   'suspect-code': {
     headline: 'read the code: {topic}',

@@ -46,11 +46,12 @@ function checkReports(read: (name: string) => string, listNames: () => readonly 
 
   it('tells the student and the staff which file is missing', () => {
     for (const [name, file] of [['no-log', 'log.ts'], ['no-tests', 'tests/log.test.ts']] as const) {
-      expect(read(`feedback/${name}.html`)).to.include(`<b>Your upload lacks ${file}.</b>`);
-      expect(read(`gradescope/${name}.json`)).to.include(`Your upload lacks ${file}.\\nLab 1 was`);
+      expect(read(`feedback/${name}.html`)).to.include(`<b>Your submission lacks ${file}.</b>`);
+      expect(read(`gradescope/${name}.json`))
+        .to.include(`Your submission lacks ${file}.\\nLab 1 was`);
       expect((JSON.parse(read(`${name}.json`)) as Grade).labs[0]!.missingFiles).to.eql([file]);
       for (const report of ['report/index.html', 'totals.csv', 'grades.csv']) {
-        expect(read(report), report).to.include(`the upload lacks ${file}`);
+        expect(read(report), report).to.include(`the submission lacks ${file}`);
       }
     }
     expect(read('feedback/no-tests.html')).not.to.match(/not written/);
@@ -65,9 +66,9 @@ function checkReports(read: (name: string) => string, listNames: () => readonly 
   });
 
   it('has advice that suits an upload, and keeps the quoted line', () => {
-    expect(read('feedback/empty.html')).to.include('The file in your upload has no code.');
+    expect(read('feedback/empty.html')).to.include('The file in your submission has no code.');
     expect(read('gradescope/no-helper.json'))
-      .to.match(/Your upload lacks extras\.ts - .*?> 1 \| import .*?Hint +Hand it in too/);
+      .to.match(/Your submission lacks extras\.ts - .*?> 1 \| import .*?Hint +Hand it in too/);
   });
 }
 
@@ -97,8 +98,8 @@ for (const source of ['a new grading', 'a stored grading']) {
       const log = run([
         'grade-one', at('class/no-log'), '--lab', '1', '--format', 'gradescope', '--out', at('one'),
       ]);
-      expect(log).to.include('In lab 1, the upload lacks log.ts.');
-      expect(fs.readFileSync(at('one'), 'utf8')).to.include('Your upload lacks log.ts.')
+      expect(log).to.include('In lab 1, the submission lacks log.ts.');
+      expect(fs.readFileSync(at('one'), 'utf8')).to.include('Your submission lacks log.ts.')
         .and.not.match(CHANGES_FILES);
     });
   });
@@ -119,7 +120,9 @@ describe('an upload that lacks a file of its lab and those of the earlier labs',
       shortGrading('append', 'asynchronous', 'receiver-1', 'own-network'));
     const {labs} = JSON.parse(fs.readFileSync(path.join(out, 'ann.json'), 'utf8')) as Grade;
     expect(labs[0]!.scenarios).to.have.length(2);
-    for (const {reason} of labs[0]!.scenarios) expect(reason).to.match(/^Your upload lacks terms/);
+    for (const {reason} of labs[0]!.scenarios) {
+      expect(reason).to.match(/^Your submission lacks terms/);
+    }
     expect(fs.readFileSync(path.join(out, 'feedback/ann.html'), 'utf8'))
       .not.to.match(/Fix the earlier labs|even with (?:that )?correct/);
   });

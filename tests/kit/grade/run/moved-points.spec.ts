@@ -82,7 +82,10 @@ describe('points that a corrected test moved', () => {
     ], 1).flatMap(({because}) => because);
     const unsafe = lab(['one-vote']);
     expect(reasons(lab([]), unsafe)).to.deep.equal(['capped now, because it broke one-vote']);
-    expect(reasons(unsafe, lab([]))).to.deep.equal(['no longer capped']);
+    expect(reasons(unsafe, lab([]))).to.deep.equal(['the safety cap is lifted']);
+    const failed = lab([]).scenarios.map(one => ({...one, verdict: 'failed' as const}));
+    expect(reasons(unsafe, {...lab([]), scenarios: failed}))
+      .to.include('b fails now').and.not.include('the safety cap is lifted');
     expect(reasons(unsafe, {...unsafe, isByPart: true}))
       .to.deep.equal(['the cap covers only 1a now']);
     const stoodIn = {verdict: 'passed', seedsRun: 1, seedsPassed: 1} as const;

@@ -44,7 +44,7 @@ describe('a run without --policy', function suite() {
     run(...words, '--policy', writePolicy('first.json', '2026-11-20T12:00:00Z'));
     expect(totals()).to.deep.equal([24, 28]);
     expect(run('merge', at('out'), '--policy', writePolicy('moved.json', '2026-11-22T12:00:00Z')))
-      .to.match(/^In the policy's students, but nothing was handed in: adda$/m);
+      .to.match(/^In the policy's students, but no student .* has this id or name: adda$/m);
     expect(totals()).to.deep.equal([28, 28]);
     fs.rmSync(at('class/gus.zip'));
     fs.cpSync(path.join(samplesFolder(), 'ben-untouched'), at('class/gus'), {recursive: true});

@@ -41,7 +41,7 @@ const USES: readonly CodeUse[] = [
   {line: 'grade class --lab 1 --questions --out asked', result: POINTS},
   {
     line: 'grade attempts --lab 1 --policy policy.json --file-names {name}_{time} --out late',
-    result: /Earlier attempts are graded first/,
+    result: /Earlier submissions are graded first/,
   },
   // A platform needs a report in any case, so this is "no result".
   {line: 'grade-one class/ada --lab 1 --format json --out a.json', result: POINTS, refusedWith: 3},

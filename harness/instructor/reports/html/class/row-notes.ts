@@ -111,12 +111,13 @@ function notesOnTerm(grade: Grade): readonly string[] {
   const notes: string[] = [];
   const {unit, used, left} = freeTime(grade);
   if (grade.unwitnessed !== undefined) notes.push('no submission, and no 0 yet');
-  else if (grade.handedInNothing && grade.maybeAlso) notes.push('an upload of this name waits');
-  else if (isKnownToHaveNothing(grade)) notes.push('nothing was handed in');
+  else if (grade.handedInNothing && grade.maybeAlso) {
+    notes.push('an unmatched submission may be theirs');
+  } else if (isKnownToHaveNothing(grade)) notes.push('nothing was handed in');
   for (const {lab, safetyBroken} of grade.labs) {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }
-  for (const lab of grade.awaitingTime ?? []) notes.push(`Lab ${lab} waits for a hand-in time`);
+  for (const lab of grade.awaitingTime ?? []) notes.push(`Lab ${lab} waits for a submission time`);
   for (const {lab, isForfeited} of grade.late) {
     if (isForfeited === true) notes.push(`Lab ${lab} earns nothing, which saves its ${unit}s`);
   }

@@ -19,21 +19,21 @@ import {folded} from '../page';
 import {staffAccount} from './staff-account';
 
 const REASONS: Readonly<Record<Standing, string>> = {
-  'only': 'It is the only attempt that can count.',
-  'first of equals': 'The other attempts only repeat it.',
-  'last': 'It is the last attempt, apart from any that only repeat it.',
-  'last on time': 'The last attempt on time counts, unless a late one raises the total.',
-  'best without order': 'Only some attempts have a time, so the better of the last ones counts.',
-  'best late': 'No other attempt gives a higher total, even after lateness.',
-  'best undated': 'No other attempt that can count has more points.',
-  'not better': 'The attempt that counts has at least as many points.',
-  'forfeited': 'No attempt was on time, and none raises the total.',
-  'replaced': 'A later attempt that was not late replaced it, whatever the points.',
-  'unordered': 'Only some attempts have a time, so the better of the last ones counts.',
-  'beaten by late': 'A late attempt gives at least the same total, even after lateness.',
-  'fewer points': 'After lateness, it has fewer points than the attempt that counts.',
+  'only': 'It is the only submission that can count.',
+  'first of equals': 'The other submissions only repeat it.',
+  'last': 'It is the last submission, apart from any that only repeat it.',
+  'last on time': 'The last submission on time counts, unless a late one raises the total.',
+  'best without order': 'Only some submissions have a time, so the better of the last ones counts.',
+  'best late': 'No other submission gives a higher total, even after lateness.',
+  'best undated': 'No other submission that can count has more points.',
+  'not better': 'The submission that counts has at least as many points.',
+  'forfeited': 'No submission was on time, and none raises the total.',
+  'replaced': 'A later submission that was not late replaced it, whatever the points.',
+  'unordered': 'Only some submissions have a time, so the better of the last ones counts.',
+  'beaten by late': 'A late submission gives at least the same total, even after lateness.',
+  'fewer points': 'After lateness, it has fewer points than the submission that counts.',
   'no gain': 'It is late, and counting it would not raise the total over all labs.',
-  'repeated': 'It repeats an earlier attempt, with the same files and points for this lab.',
+  'repeated': 'It repeats an earlier submission, with the same files and points for this lab.',
   'withdrawn': 'The staff withdrew it.',
   'excused': 'This lab is excused.',
 };
@@ -47,8 +47,8 @@ export function attemptList(grade: Grade, lab: number): Content {
   const isPlain = because === undefined &&
     attempts.every(({standing, delay}) => standing === 'only' && delay === undefined);
   const hidden = attempts.every(({result}) => result !== undefined) ? NOTHING
-    : html`<p class="quiet">The attempts' points are not shown, because some tests are hidden.</p>`;
-  return folded(`Due date and attempts of lab ${lab}`, [
+    : html`<p class="quiet">Their points are not shown, because some tests are hidden.</p>`;
+  return folded(`Due date and submissions of lab ${lab}`, [
     html`<p>${dueDateInWords(account, clock)}</p>`,
     items.length === 0 ? NOTHING : html`<ol class="attempts">${items}</ol>`,
     hidden,
@@ -62,13 +62,13 @@ export function nameChargedAttempt(grade: Grade): string | undefined {
     const position = attempts.findIndex(({isChargedForTypes}) => isChargedForTypes);
     if (position < 0) continue;
     const time = timeInWords(attempts[position]!, labClock(grade, lab));
-    return `attempt ${position + 1} of lab ${lab} (${time})`;
+    return `submission ${position + 1} of lab ${lab} (${time})`;
   }
   return undefined;
 }
 
 function dueDateInWords({dueAt, because}: LabAccount, clock: LabClock): string {
-  if (dueAt === undefined) return 'This lab has no due date, so no attempt is late.';
+  if (dueAt === undefined) return 'This lab has no due date, so no submission is late.';
   if (dueAt === NEVER_DUE) return 'An override in Moodle removed the due date, so nothing is late.';
   const origin = because === undefined ? 'the date of the class' : DATE_ORIGINS[because];
   return `Due ${brief(courseMoment(dueAt, clock), 60)}: ${origin}.`;

@@ -22,7 +22,7 @@ export function staffAccount(account: StaffAccount, clock: LabClock): Content {
   const {members = [], withdrawals = [], lateCosts = []} = account;
   const lines = [
     ...withdrawals.map(({at, by = 'staff'}) =>
-      `An attempt was withdrawn by ${by} on ${courseMoment(at, clock)}.`),
+      `A submission was withdrawn by ${by} on ${courseMoment(at, clock)}.`),
     ...describeDates(account, clock), ...lateCosts, ...describeSpentTime(account),
   ];
   if (lines.length === 0) return NOTHING;

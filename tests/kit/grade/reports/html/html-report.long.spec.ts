@@ -96,7 +96,7 @@ describe('the page of the class', () => {
     expect(text)
       .to.match(/All submissions .*How each lab went .*Over the semester .*How it was graded/);
     expect(text).to.include('met an error of the grader. Trent Trusted')
-      .and.match(/a pass was not confirmed [^.]*\. Mallory Malicious/);
+      .and.match(/failed the recheck [^.]*\. Mallory Malicious/);
   });
 
   it('tells each bar in words, too', () => {
