@@ -17,6 +17,7 @@ import {program} from '../cli/run-flotilla';
 import {splitWords} from '../compatibility/manual/command-lines';
 import {isBlock, snippetsOn} from '../compatibility/manual/snippets';
 import type {Snippet} from '../compatibility/manual/snippets';
+import {casesToTest} from '../full-size';
 import {shortGrading} from '../grade/run/short-grading';
 import {writeFiles} from '../submission/drawn-skeleton';
 import {FILES_BY_PAGE} from './platform-page-files';
@@ -84,9 +85,11 @@ describe('the page of a platform', () => {
   });
   afterEach(() => removeFolder(home));
 
-  for (const [page, files] of Object.entries(FILES_BY_PAGE)) {
+  const usual = ['docs/canvas.md', 'docs/moodle.md'];
+  for (const page of casesToTest({usual, full: Object.keys(FILES_BY_PAGE)})) {
     it(`leads from the class list to the grades, as ${page} quotes them`, () => {
-      writeFiles(home, Object.entries(files).map(([name, data]) => [name, Buffer.from(data)]));
+      const files = Object.entries(FILES_BY_PAGE[page]!);
+      writeFiles(home, files.map(([name, data]) => [name, Buffer.from(data)]));
       expect(follow(listSteps(page), home)).to.be.above(1);
     });
   }
