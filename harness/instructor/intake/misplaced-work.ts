@@ -112,12 +112,17 @@ export async function unlessRefused<Result>(
   }
 }
 
+/** Lists the folders that are whole copies of the kit. */
+export function listKitRoots(items: readonly HandedIn[]): readonly string[] {
+  return items.map(({name}) => splitPath(name))
+    .filter(({file}) => file === 'HANDOUT.md').map(({folder}) => folder);
+}
+
 function withoutKitFiles(items: readonly HandedIn[]): readonly HandedIn[] {
   const files = items.filter(({name, not}) => not === undefined && !isSkipped(name));
-  const handouts = files.map(({name}) => splitPath(name)).filter(({file}) => file === 'HANDOUT.md');
-  const kitRoots = new Set(handouts.map(({folder}) => folder));
+  const kitRoots = listKitRoots(files);
   const isOfKit = (name: string): boolean => KIT_FOLDER.test(name) ||
-    [...kitRoots].some(root => name.startsWith(root) && KIT_CONTENT.test(name.slice(root.length)));
+    kitRoots.some(root => name.startsWith(root) && KIT_CONTENT.test(name.slice(root.length)));
   return files.filter(({name}) => !isOfKit(name) && !isSideFile(name));
 }
 

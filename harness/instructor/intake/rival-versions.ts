@@ -17,7 +17,9 @@ import {Allowance} from '../../submission/intake/parts';
 import type {OpenedTree} from '../../submission/intake/parts';
 import type {Taken} from '../../submission/intake/taken';
 import {codeDigest, isAsReleased, textDigest} from '../model/untouched';
-import {isVersionOfFile, listOwnItems, readOwnFiles, unlessRefused} from './misplaced-work';
+import {
+  isVersionOfFile, listKitRoots, listOwnItems, readOwnFiles, unlessRefused,
+} from './misplaced-work';
 import type {OtherFile} from './misplaced-work';
 import {openWithin} from './uploads';
 
@@ -48,15 +50,16 @@ export async function describeRivalVersions(
   });
 }
 
-/** An archive beside a whole skeleton/ is an earlier hand-in or a backup, so it stays closed. */
+/** An archive in a working copy or in skeleton/ is an earlier hand-in or a backup. */
 async function openArchivesBeside(trees: readonly OpenedTree[]): Promise<readonly OpenedTree[]> {
   const allowance = new Allowance();
   const isOpen = (name: string): boolean => trees.some(({archive}) => archive === shownName(name));
   const opened: OpenedTree[] = [];
   for (const {tree, archive} of trees) {
-    const names = (await listOwnItems(tree)).map(({name}) => name);
-    if (names.some(name => IN_SKELETON.test(name))) continue;
-    for (const name of names.filter(own => isArchive(own) && !isOpen(own))) {
+    const names = (await listOwnItems(tree)).map(({name}) => name)
+      .filter(name => isArchive(name) && !isOpen(name) && !IN_SKELETON.test(name));
+    if (names.length === 0 || listKitRoots(await tree.list()).length > 0) continue;
+    for (const name of names) {
       const inner = await unlessRefused(() => {
         allowance.takeArchives(1);
         return openWithin(tree, name, allowance);

@@ -41,7 +41,7 @@ export function makeBasis(grades: ClassGrades, grade: Grade, mark: NewMark): Mar
   return {...basis, pointsLacking: Math.max(pointsLacking, points)};
 }
 
-/** A sheet keeps a hash of this, so that it can tell when an extension has come since. */
+/** A sheet and a page remember this, so that they can tell when an extension has come since. */
 export function formatLatePenalty({late}: Grade, lab: number): string {
   return String(late.find(own => own.lab === lab && own.points > 0)?.points ?? '');
 }

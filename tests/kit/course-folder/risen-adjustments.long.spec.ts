@@ -10,6 +10,7 @@ import {
 import {newAct} from '../../../harness/instructor/journal/acts';
 import {expectClonesToMerge} from './course-clones';
 import {dueOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ADJUSTMENT, expectSaved, makeEdit, TrialPage} from './trial-page';
 import {REASON, TrialSheet} from './trial-sheet';
 
 describe('an adjustment whose lab has risen', () => {
@@ -62,6 +63,17 @@ describe('an adjustment whose lab has risen', () => {
     const refund = {adjustment: '2', [REASON]: 'Not late.'};
     await sheet.set('s100', refund).set('s101', refund).give();
     expect(listed()).to.deep.equal(['+2, which makes 8 of 10']);
+  });
+
+  it('is listed if its page was opened before the extension', async () => {
+    const page = new TrialPage(trial);
+    const refunds = ['Ada', 'Ben']
+      .map(name => makeEdit(page.open(name), ADJUSTMENT, {value: '2', reason: 'Not late.'}));
+    await extend('ada');
+    for (const refund of refunds) expectSaved(page.send(refund));
+    expect(listed()).to.deep.equal(['+2, which makes 8 of 10']);
+    expectSaved(page.settle('Ada', 'Keep'));
+    expect(listed()).to.deep.equal([]);
   });
 
   it('is listed if another clone has entered the extension', async () => {

@@ -7,6 +7,7 @@ import {earnedPoints} from '../../model/grade';
 import type {Address, Entry as StoredEntry, Side} from '../../points/entries';
 import {findSlot} from '../../points/entries';
 import {readTyped, withoutEscapes} from '../../points/typed-text';
+import {formatLatePenalty} from '../mark-basis';
 import {offersColumn} from '../personal-marks';
 import {takesComments, withSign} from './entry-values';
 import type {MarkedLab, Owner} from './marked-lab';
@@ -71,7 +72,9 @@ export function readEntry(field: Field): Entry {
   const testPoints = student && earnedPoints(student.grade, marked.lab);
   const reach = stored?.kind === 'item' &&
     {studentCount: marked.grades.entries.usersOf(stored).length};
-  const seen = {...value, checksum, acts, ...reach, ...testPoints !== undefined && {testPoints}};
+  const latePenalty = student && formatLatePenalty(student.grade, marked.lab);
+  const points = {...testPoints !== undefined && {testPoints}, ...latePenalty && {latePenalty}};
+  const seen = {...value, checksum, acts, ...reach, ...points};
   return {address, ...value, seen, ...stored?.item !== undefined && {item: stored.item}};
 }
 

@@ -111,6 +111,7 @@ export interface Seen extends EntryValue {
   /** The acts that had last set the entry, and those that disputed it. */
   readonly acts: readonly string[];
   readonly testPoints?: number;
+  readonly latePenalty?: string;
   /** Only an item of the rubric has this. */
   readonly studentCount?: number;
 }

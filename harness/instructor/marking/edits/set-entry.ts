@@ -51,7 +51,9 @@ export function setField(changes: Changes, field: Field, mine: Saving): void {
   const {origin} = mine;
   if (isSameValue(readValue(field), mine) && listSides(field).length < 2) return;
   const content = makeContent(field, mine);
-  const work = {showsCurrentPoints: mine.seen.testPoints === readEntry(field).seen.testPoints};
+  const now = readEntry(field).seen;
+  const hasPenaltyFallen = Number(now.latePenalty ?? 0) < Number(mine.seen.latePenalty ?? 0);
+  const work = {showsCurrentPoints: mine.seen.testPoints === now.testPoints && !hasPenaltyFallen};
   if (content.text === '' && content.points === undefined) {
     changes.remove({...stored!, lab: field.marked.lab, origin});
     return;

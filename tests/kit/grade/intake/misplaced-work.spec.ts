@@ -68,7 +68,17 @@ describe('another version of a finished file', () => {
     }
     expect(await remarksOn({
       'skeleton/commit.ts': draft, 'hand-in.zip': solvedZip, 'tests/4-commit/direct/commit.ts': ';',
+      'HANDOUT.md': '',
     })).to.equal('');
+    expect(await remarksOn({'skeleton/commit.ts': draft, 'skeleton/backup.zip': solvedZip}))
+      .to.equal('');
+  });
+
+  it('is named in a zip beside a skeleton/ that is no part of a working copy', async () => {
+    const files = {'skeleton/commit.ts': draft, 'hand-in.zip': solvedZip};
+    for (const prefix of ['Ada Roe_501_assignsubmission_file/', 'ada/']) {
+      expect(await remarksOnDownload(files, prefix), prefix).to.include('hand-in.zip/commit.ts');
+    }
   });
 
   it('is named within one attempt, until a later one replaces the file', async () => {
