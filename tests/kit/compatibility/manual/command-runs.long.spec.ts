@@ -22,6 +22,7 @@ const GUIDES = [
 /** These lines are only parsed here. Each row says why. */
 const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^test\b/, 'command-lines.long.spec.ts lists its tests, and the kit runs all tests anyway'],
+  [/^course release\b/, 'course-folder/first-term.long.spec.ts makes a release'],
   [/^(cluster|shards)\b/, 'it needs fixed ports'],
   [/ \/volume\//, 'it needs a container, in which grade/recipes/containers.long.spec.ts runs it'],
   [/^go-(labs|test) /, 'it needs the reader\'s solution in Go'],
