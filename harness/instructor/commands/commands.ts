@@ -6,6 +6,7 @@
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {print} from '../../cli/leave';
+import {manualPage} from '../../cli/manual-page';
 import {collect} from '../../cli/options';
 import {
   addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, FILE_TIMES,
@@ -37,6 +38,8 @@ export function addInstructorsCommands(program: Command): void {
       require('./similarity') as typeof import('./similarity'), 'similarityCommand'));
   program.command('samples')
     .description('print the folder of the sample submissions')
+    .option('--tutorial <folder>',
+      `instead, write the small class of ${manualPage('first-term.md')} into this new folder`)
     .action(lazily(() => require('./samples') as typeof import('./samples'), 'samplesCommand'));
   leadHelpWithTerm(program);
 }

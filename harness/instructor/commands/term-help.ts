@@ -10,7 +10,7 @@ import {manualPage} from '../../cli/manual-page';
 
 /** The commands are in the order in which a term needs them. */
 const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
-  ['new', ['--zone', '--students', '--due', '--from']],
+  ['new', ['--zone', '--students', '--due', '--policy']],
   ['edit', []],
   ['release', []],
   ['grade', ['--at', '--roster', '--dry-run']],

@@ -22,11 +22,13 @@ interface Edit {
 }
 
 /** A sample: which files it holds, and what its student did to them. */
-interface Sample {
+export interface Sample {
   readonly name: string;
   readonly from: 'reference' | 'skeleton';
   /** Files that stay the skeleton's. */
   readonly unwritten?: readonly string[];
+  /** Files that are the reference's. */
+  readonly solved?: readonly string[];
   /** One sentence for a reader who does not know Raft yet. */
   readonly mistake?: string;
   readonly edits?: readonly Edit[];
@@ -96,7 +98,7 @@ const SAMPLES: readonly Sample[] = [
       replace: 'export function becomeFollower((',
     }],
   },
-  {name: 'gita-log-only', from: 'skeleton', zip: true},
+  {name: 'gita-log-only', from: 'skeleton', solved: ['log.ts'], zip: true},
   {
     name: 'hugo-commits-by-counting', from: 'reference', unwritten: beyondLab(4),
     mistake: 'The leader commits old entries too early (Figure 8).',
@@ -178,11 +180,11 @@ function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
 }
 
 /** By path within the folder. */
-export function makeSamples(): ReadonlyMap<string, Buffer> {
+export function makeSamples(samples = SAMPLES): ReadonlyMap<string, Buffer> {
   // Every run of the grader loads this file, and few need the samples.
   const {zipSync} = require('fflate') as typeof import('fflate');
   const made = new Map<string, Buffer>();
-  for (const sample of SAMPLES) {
+  for (const sample of samples) {
     const files = filesOf(sample);
     if (sample.zip === undefined) {
       for (const [file, text] of files) made.set(`${sample.name}/${file}`, Buffer.from(text));
@@ -203,7 +205,7 @@ function filesOf(sample: Sample): ReadonlyMap<string, string> {
     files.set(file, read(sample.from, file));
   }
   for (const file of sample.unwritten ?? []) files.set(file, read('skeleton', file));
-  if (sample.name === 'gita-log-only') files.set('log.ts', read('reference', 'log.ts'));
+  for (const file of sample.solved ?? []) files.set(file, read('reference', file));
   for (const {file, find, replace} of sample.edits ?? []) {
     const text = files.get(file) ?? '';
     if (text.split(find).length !== 2) {

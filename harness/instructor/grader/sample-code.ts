@@ -5,14 +5,27 @@
  * Read next: sandbox-tier.ts, which asks only on a machine without a secure sandbox.
  */
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
+import {removeFolder} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
 import {submissionAt} from '../intake/class-folder';
 import {Refused, take, takenOrRefused} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import {samplesFolder} from './make-samples';
+import {makeTutorialSubmissions} from './tutorial-class';
 
 export async function listSampleDigests(): Promise<readonly string[]> {
-  const folder = samplesFolder();
+  const tutorial = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-samples-'));
+  try {
+    writeFilesInto(tutorial, makeTutorialSubmissions());
+    return [...await listDigests(samplesFolder()), ...await listDigests(tutorial)];
+  } finally {
+    removeFolder(tutorial);
+  }
+}
+
+async function listDigests(folder: string): Promise<readonly string[]> {
   const samples = fs.readdirSync(folder).map(name => submissionAt(path.join(folder, name)));
   const taken = await Promise.all(samples.map(take));
   return taken.map(({digest}) => digest);
