@@ -22,7 +22,7 @@ const SUBMISSIONS: readonly Sample[] = [
 
 const CLASS_LIST = `id,name,email
 s1,Ada Lovelace,ada@uni.example
-s2,Ben Carter,ben@uni.example
+s2,Ben Okafor,ben@uni.example
 s3,Kim Lee,kim@uni.example
 s4,Max Born,max@uni.example
 `;

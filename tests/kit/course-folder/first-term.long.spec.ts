@@ -1,27 +1,29 @@
 /**
- * Follows docs/first-term.md block by block, with three students and real grading of lab 1.
+ * Types docs/first-term.md, and checks its output and the numbers of docs/how-grades-work.md.
  *
- * The zips come from `hand-in`, which must agree with the grader on the points and the checksum.
- * Releases skip their proof, because ../install/installed-kit.long.spec.ts tests that.
+ * The release skips its proof, because ../install/installed-kit.long.spec.ts tests that.
+ * Read next: terminal-session.ts.
  */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
-import {zipSync} from 'fflate';
+import {marked} from 'marked';
+import type {Tokens} from 'marked';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {openCourse} from '../../../harness/instructor/course-folder/course';
-import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {studentPage} from '../../../harness/instructor/reports/html/html-report';
+import {samplesCommand} from '../../../harness/instructor/commands/samples';
+import {roundPoints, sumOf} from '../../../harness/instructor/model/grade';
+import type {Grade} from '../../../harness/instructor/model/grade';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {packHandIn} from '../../../harness/submission/hand-in-zip';
+import {DEFAULT_CAP} from '../../../harness/scenario/points';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {WrongUse} from '../../../harness/system/wrong-use';
 import {flotilla} from '../cli/run-flotilla';
-import type {Ran} from '../cli/run-flotilla';
 import {writeFiles} from '../submission/drawn-skeleton';
-import {Instructor, uploadName} from './instructor';
+import {expectQuoted, runInTerminal, splitWords} from './terminal-session';
 
-const PAGE = readKitFile('docs/first-term.md');
+const TUTORIAL = readKitFile('docs/first-term.md');
+const EXPLANATION = readKitFile('docs/how-grades-work.md');
 
 /** A solution of lab 1, as editors really save one. */
 const SOLUTION: readonly (readonly [string, Buffer | string])[] = [
@@ -32,59 +34,106 @@ const SOLUTION: readonly (readonly [string, Buffer | string])[] = [
   ['tests/log.test.ts', readKitFile('reference/tests/log.test.ts')],
 ];
 
-/** Writes the solution as it was saved at noon of that day, in the course's time zone. */
-function saveSolution(folder: string, day: string): string {
-  writeFiles(folder, SOLUTION);
-  const noon = new Date(`${day}T12:00+02:00`);
-  for (const [file] of SOLUTION) fs.utimesSync(path.join(folder, file), noon, noon);
-  return folder;
+/** Each block of commands must have a block with its output after it. */
+async function typeTutorial(clone: string): Promise<void> {
+  const blocks = marked.lexer(TUTORIAL).filter(token => token.type === 'code') as Tokens.Code[];
+  let folder = clone;
+  while (blocks.length > 0) {
+    const [typed, output] = blocks.splice(0, 2);
+    expect([typed?.lang, output?.lang], typed?.text).to.deep.equal(['', 'text']);
+    let screen = '';
+    for (const line of typed!.text.split('\n')) {
+      const [first, second, ...words] = splitWords(line);
+      if (first === 'cd') {
+        folder = path.resolve(folder, second!);
+        continue;
+      }
+      expect([first, second]).to.deep.equal(['npx', 'flotilla']);
+      if (words[1] === 'release') words.push('--no-proof');
+      screen += await runInTerminal(words, {folder, quoted: output!.text});
+    }
+    expectQuoted(screen, output!.text);
+  }
 }
 
-describe('a term that follows docs/first-term.md', () => {
-  let home = '';
-  let handedIn: Ran;
-  let instructor: Instructor;
-  const at = (name: string): string => path.join(home, name);
-  const read = (name: string): string => fs.readFileSync(at(`raft26/${name}`), 'utf8');
-  const zipOn = (day: string): Buffer =>
-    packHandIn({name: 'skeleton', folder: saveSolution(at('skeleton'), day)}).zip;
+function readTable(page: string, firstTitle: string): string[][] {
+  const tables = marked.lexer(page).filter(token => token.type === 'table') as Tokens.Table[];
+  const {rows} = tables.find(({header}) => header[0]!.text === firstTitle)!;
+  return rows.map(row => row.map(({text}) => text));
+}
 
-  before(() => {
+function listNumbers(text: string): number[] {
+  return [...text.matchAll(/\d+(?:\.\d+)?/g)].map(([number]) => Number(number));
+}
+
+describe('the tutorial', () => {
+  let home = '';
+  const at = (name: string): string => path.join(home, name);
+  const read = (name: string): string => fs.readFileSync(at(`tutorial/course/${name}`), 'utf8');
+  const readGrade = (id: string): Grade => JSON.parse(read(`results/${id}.json`)) as Grade;
+
+  before(async () => {
     home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-first-term-'));
-    const skeleton = saveSolution(at('skeleton'), '2026-10-15');
-    handedIn = flotilla(['hand-in', 'log', '--subject', skeleton, '--out', home]);
-    expect(handedIn.code, handedIn.err).to.equal(0);
-    fs.writeFileSync(at('lab1.zip'), zipSync({
-      [uploadName('s1', '2026-10-15')]: fs.readFileSync(at('hand-in.zip')),
-      [uploadName('s2', '2026-10-18')]: zipOn('2026-10-18'),
-    }));
-    fs.writeFileSync(at('s3.zip'), zipOn('2026-10-19'));
-    instructor = new Instructor(home);
-    for (const [, language = '', block = ''] of PAGE.matchAll(/^```(\w*)\n([^]*?)^```/gm)) {
-      instructor.follow(language, block);
-    }
+    fs.mkdirSync(at('clone'));
+    await typeTutorial(at('clone'));
   });
   after(() => removeFolder(home));
 
-  it('leads from a new course to the last grade', () => {
-    expect(instructor.totals).to.deep.equal([
-      's1=8 s2=6.4 s3=0', 's1=8 s2=8 s3=0', 's1=8 s2=10 s3=0', 's1=8 s2=8 s3=0', 's1=8 s2=8 s3=5.6',
-    ]);
-    expect(read('student-kit/HANDOUT.md'))
-      .to.match(/^\| \[2 · the network\].* 30 October 2026, 23:59/m);
-    expect(fs.readdirSync(at('raft26/results/feedback'))).to.have.length(3);
+  it('ends with the totals and the feedback page that it shows', () => {
     const totals = parse<Record<string, string>>(read('results/totals.csv'), {columns: true});
-    expect(totals.find(row => row['student id'] === 's3')).to.include({
-      'student name': 'Max Born', 'student email': 'max@uni.example', 'lab 1 log (of 8)': '5.6',
-      total: '5.6', note: 'Lab 1 was 3 days late, which cost 2.4 points.',
-    });
+    expect(readTable(TUTORIAL, 'student name'))
+      .to.deep.equal(totals.map(row => [row['student name'], row['total'], row['note']]));
+    expect(read('results/feedback/s3.html').replace(/<[^>]*>/g, ''))
+      .to.include('Kim Lee: 5.8 of 8').and.include('You explained the mistake well.');
+    expect(read('results/report/index.html')).to.include('The log loses entries');
   });
 
-  it('gives the zip of hand-in the points of home, under the same checksum', () => {
+  it('gives Kim the numbers of the page about grades', () => {
+    const {labs, late, adjustments, total} = readGrade('s3');
+    const {scenarios, capped, points, pointsMost} = labs[0]!;
+    const testNumbers = (isHidden: boolean): number[] => {
+      const tests = scenarios.filter(test => test.isHidden === isHidden);
+      const passed = tests.filter(({verdict}) => verdict === 'passed');
+      const sums = [sumOf(passed, 'pointsMost'), sumOf(tests, 'pointsMost')];
+      return [passed.length, tests.length, ...sums.map(sum => roundPoints(sum))];
+    };
+    const {submittedAt, dueAt, daysLate, points: penalty} = late[0]!;
+    const minutes = (Date.parse(submittedAt) - Date.parse(dueAt)) / 60_000;
+    const rows = readTable(EXPLANATION, 'step').map(([, ...cells]) => listNumbers(cells.join(' ')));
+    expect(rows).to.deep.equal([
+      [...testNumbers(false), testNumbers(false)[2]],
+      [...testNumbers(true), capped!.points],
+      [100 * DEFAULT_CAP, pointsMost, points],
+      [minutes, daysLate, 100 * penalty / pointsMost, pointsMost, roundPoints(points - penalty)],
+      [adjustments![0]!.points, total],
+    ]);
+    expect(EXPLANATION).to.include(`her ${total} points`).and.include(`only ${minutes} minutes`)
+      .and.include(`They earn ${capped!.points}, but`).and.include(`at most ${points}.`);
+  });
+
+  it('keeps its class and its picture of a solution out of the students\' copy', () => {
+    const files = fs.readdirSync(at('tutorial/course/student-kit'), {recursive: true}).join('\n');
+    expect(files).to.include('HANDOUT.md').and.not.match(/tutorial|samples|feedback-page\.png/);
+  });
+
+  it('refuses to write its class over a folder in use, or over a file', () => {
+    for (const name of ['tutorial', 'tutorial/class.csv']) {
+      expect(() => samplesCommand({tutorial: at(name)})).to.throw(WrongUse, 'exists already');
+    }
+  });
+
+  it('gives a zip of hand-in the points that hand-in shows, under the same checksum', () => {
+    writeFiles(at('skeleton'), SOLUTION);
+    const handedIn = flotilla(['hand-in', 'log', '--subject', at('skeleton'), '--out', home]);
     expect(handedIn.out).to.match(/Lab 1 log +8 of 8\n$/).and.include('count: skeleton/notes.md');
-    const {grades} = currentGrades(openCourse({course: at('raft26')}));
-    const grade = grades.find(({student}) => student?.id === 's1')!;
-    expect([grade.total, grade.typeErrors]).to.deep.equal([8, []]);
-    expect(studentPage(grade, '')).to.include(/^Checksum \w{12}$/m.exec(handedIn.out)![0]);
+    fs.renameSync(at('hand-in.zip'), at('s4.zip'));
+
+    const graded = flotilla(['course', 'grade', '1', at('s4.zip'), '--at', '2026-01-16 12:00',
+      '--course', at('tutorial/course')]);
+    expect(graded.code, graded.err).to.equal(0);
+    const {total, typeErrors} = readGrade('s4');
+    expect([total, typeErrors]).to.deep.equal([8, []]);
+    expect(read('results/feedback/s4.html'))
+      .to.include(/^Checksum (\w{12})$/m.exec(handedIn.out)![1]);
   });
 });

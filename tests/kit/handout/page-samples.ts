@@ -25,7 +25,8 @@ export const commandSamples: readonly CommandSample[] = [
     page: 'README.md', behind: /^```\n(?=Problem 1)/m,
     words: ['test', 'election'], mutant: 'E1-votes-twice',
     shown: [
-      ['Problem 1', 'a majority.'], ['other problem', 'One vote per'], ['Suspects', 'earlier'],
+      ['Problem 1', 'it must be'], ['Why it matters', 'a majority.'],
+      ['other problem', 'One vote per'], ['Suspects', 'earlier'],
     ],
   },
   {

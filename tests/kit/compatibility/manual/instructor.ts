@@ -1,11 +1,11 @@
-/** An instructor who follows a version of docs/first-term.md, block by block. */
+/** An instructor who follows a released version of docs/first-term.md, block by block. */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {stripVTControlCharacters} from 'node:util';
-import {program} from '../cli/run-flotilla';
+import {program} from '../../cli/run-flotilla';
 
 /** With these options, Node.js takes its pipes for a terminal, so a grading asks about zeros. */
 const AS_TERMINAL =
