@@ -5,9 +5,9 @@
  * Read next: sandbox-tier.ts, which asks only on a machine without a secure sandbox.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {writeFilesInto} from '../../system/write-files';
 import {submissionAt} from '../intake/class-folder';
 import {Refused, take, takenOrRefused} from '../intake/submission';
@@ -16,7 +16,7 @@ import {samplesFolder} from './make-samples';
 import {makeTutorialSubmissions} from './tutorial-class';
 
 export async function listSampleDigests(): Promise<readonly string[]> {
-  const tutorial = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-samples-'));
+  const tutorial = makeTemporaryFolder('flotilla-samples-');
   try {
     writeFilesInto(tutorial, makeTutorialSubmissions());
     return [...await listDigests(samplesFolder()), ...await listDigests(tutorial)];

@@ -12,6 +12,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {samplesCommand} from '../../../harness/instructor/commands/samples';
+import {listSampleDigests} from '../../../harness/instructor/grader/sample-code';
 import {roundPoints, sumOf} from '../../../harness/instructor/model/grade';
 import type {Grade} from '../../../harness/instructor/model/grade';
 import {readKitFile} from '../../../harness/parts/kit-files';
@@ -114,6 +115,11 @@ describe('the tutorial', () => {
   it('keeps its class and its picture of a solution out of the students\' copy', () => {
     const files = fs.readdirSync(at('tutorial/course/student-kit'), {recursive: true}).join('\n');
     expect(files).to.include('HANDOUT.md').and.not.match(/tutorial|samples|feedback-page\.png/);
+  });
+
+  it('has only code that counts as a sample, and so needs no sandbox', async () => {
+    const digests = ['s1', 's2', 's3'].map(id => readGrade(id).digest);
+    expect(await listSampleDigests()).to.include.members(digests);
   });
 
   it('refuses to write its class over a folder in use, or over a file', () => {
