@@ -185,7 +185,7 @@ function addUndoCommands(grade: Command): void {
   addReportingOptions(grade.command('forget'))
     .description('permanently remove a student from a folder of results')
     .argument('<student>', 'an id, an e-mail, a name, or a submission')
-    .option('--yes', 'do not ask for confirmation')
+    .option('--yes', 'do not ask first')
     .option('--readmit', 'let a forgotten student be listed and graded again')
     .action(lazily(load, 'gradeForgetCommand'));
 }
