@@ -36,6 +36,7 @@ import {momentInWords} from '../model/lateness';
 import {dueDatesIn, worthOf} from '../model/policy';
 import type {Extension, Policy} from '../model/policy';
 import {naming} from '../people/name-list';
+import {asSentence} from '../reports/items/wording';
 import {actInWords} from './act-words';
 import {describeUnrecorded} from './unrecorded-text';
 import {findTimeItems, notesOnExcess} from './course-notes';
@@ -111,7 +112,7 @@ function reportAdjustment(
   }).filter(isNamed).map(({label}) => label);
   for (const note of naming('An override in course.json keeps the total', fixed)) change.say(note);
   for (const note of notesOnExcess(grades)) change.say(note);
-  change.finish(grades, `${actInWords(act)}.`,
+  change.finish(grades, asSentence(actInWords(act)),
     (student, moved) => [cell, 'total'].includes(moved) && isNamed(student));
 }
 

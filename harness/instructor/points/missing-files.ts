@@ -54,7 +54,7 @@ export function withMissingFiles(lab: LabGrade, missingFiles: readonly string[])
   };
 }
 
-/** Returns 'Your upload lacks terms.ts.' */
+/** Returns 'Your submission lacks terms.ts.' */
 export function describeUpload(missingFiles: readonly string[]): string {
   return `${UPLOAD_LACKS} ${new Intl.ListFormat('en-GB').format(missingFiles)}.`;
 }

@@ -16,7 +16,7 @@ export function noticesOnUpload(labs: readonly LabGrade[]): readonly BrokenNotic
   }));
 }
 
-/** Returns 'the upload lacks terms.ts', or nothing. */
+/** Returns 'the submission lacks terms.ts', or nothing. */
 export function describeMissingFiles({missingFiles}: LabGrade): readonly string[] {
   return missingFiles === undefined ? [] : [`the submission lacks ${LIST.format(missingFiles)}`];
 }

@@ -30,7 +30,7 @@ export function countMembers(grades: readonly Grade[]): number {
   return grades.reduce((sum, grade) => sum + Math.max(1, studentsOf(grade).length), 0);
 }
 
-/** Returns a text such as '5 students and 1 waiting sender'. */
+/** Returns a text such as '5 students and 1 unmatched student'. */
 export function sendersInWords(
   grades: readonly Grade[], count: (some: readonly Grade[]) => number = countMembers,
 ): string {

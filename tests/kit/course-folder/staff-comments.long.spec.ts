@@ -225,6 +225,12 @@ describe('a comment', () => {
   });
 
   describe('from course adjust', () => {
+    it('is repeated in the last line, which adds a full stop only if it has none', async () => {
+      expect(await adjust('ada', '+1', 'Well explained.')).to.include(': Well explained. Nobody');
+      expect(await adjust('ada', '0', 'Very tidy!')).to.include(': Very tidy! Nobody');
+      expect(await adjust('ada', '-1', 'no tests')).to.include(': no tests. Nobody');
+    });
+
     it('is what 0 points are, and follows the sheet\'s comments', async () => {
       await sheet.set('s100', {comment: 'log.ts:3 Why?\nTidy.'}).give();
       expect(await adjust('ada', '0', 'Nice.\nlog.ts:2 Short.')).to.include('Commented on lab 1');

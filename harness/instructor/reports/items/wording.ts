@@ -120,5 +120,5 @@ export function itemTexts(items: readonly Item[]): readonly string[] {
 }
 
 export function asSentence(text: string): string {
-  return /[.:?]$/.test(text) ? text : `${text}.`;
+  return /[.:?!]$/.test(text) ? text : `${text}.`;
 }
