@@ -104,7 +104,7 @@ describe('commands under Deno', () => {
     expect(ada).to.include(
       {'sandbox wall': findDeno()!.name, 'sandbox secure': 'yes', 'final lab 12': '0'});
     expect(pat).to.include({'final lab 12': '', 'total': ''});
-    expect(read('results/report/index.html')).to.include('1 submission waits for a better sandbox')
+    expect(read('results/report/index.html')).to.include('programs need a better sandbox')
       .and.not.include('error of the grader');
     expect(read('results/feedback/pat.html')).to.include(NOT_GRADED_YET)
       .and.not.include('grader itself');
