@@ -18,7 +18,7 @@ import type {Field} from './type-fields';
 /** The JSON result leaves these out, so that it still fits the schemas of earlier releases. */
 const ONLY_IN_FEEDBACK = [
   'quote', 'typeErrorQuote', 'card', 'recording', 'brokenEarlier', 'isRuleOnly', 'isLucky',
-  'isMasked', 'earlierStage', 'mayBeCappedLater', 'pointsOwed',
+  'isMasked', 'isOfLoading', 'earlierStage', 'mayBeCappedLater', 'pointsOwed',
 ];
 /** These are fields of the grade itself. The result does have a lateness's `timeZone`. */
 const ONLY_ON_PAGES = ['accounts', 'timeZone', 'isAnonymous', 'isUnlisted', 'notOverdue'];
