@@ -47,7 +47,7 @@ export function autograderZip(settings: AutograderSettings): Buffer {
   for (const [file, text] of [...allCourseTests(), ...carriedSkeleton()]) add(file, text, PLAIN);
   add(LOCK_FILE, Buffer.from(kitLockText()), PLAIN);
   add('autograder.json', Buffer.from(`${JSON.stringify(settings, null, 2)}\n`), PLAIN);
-  return Buffer.from(zipSync(entries, {level: 9}));
+  return Buffer.from(zipSync(entries));
 }
 
 function neededFiles({labs}: AutograderSettings): readonly string[] {
