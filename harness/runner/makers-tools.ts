@@ -7,11 +7,12 @@ import {loadService} from '../parts/all-parts';
 import type {KitPath} from '../parts/declaration';
 import {isKitFile} from '../parts/kit-files';
 import type {PlainTest} from '../report/plain-test';
-import type {ChooseChanged} from './test-options';
+import type {ChooseChanged, TestOptions} from './test-options';
 
 export interface MakersTools {
   readonly chooseChanged: ChooseChanged;
-  readonly describeSpecsOfSources: (files: readonly KitPath[]) => readonly string[];
+  readonly describeSpecsOfSources:
+    (files: readonly KitPath[], options: TestOptions) => readonly string[];
   readonly startKitSpecs: (files: readonly string[], options: {withLong: boolean}) => KitSpecRun;
 }
 

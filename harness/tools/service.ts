@@ -11,10 +11,10 @@ export const makersTools: MakersTools = {
       require('./changed/changed-choice') as typeof import('./changed/changed-choice');
     return chooseChanged(words, options);
   },
-  describeSpecsOfSources(files) {
+  describeSpecsOfSources(files, options) {
     const {describeSpecsOfSources} =
       require('./changed/source-specs') as typeof import('./changed/source-specs');
-    return describeSpecsOfSources(files);
+    return describeSpecsOfSources(files, options);
   },
   startKitSpecs(files, options) {
     const {startKitSpecs} =

@@ -27,13 +27,18 @@ export function chooseChanged(words: readonly string[], options: TestOptions): C
   if (words.length > 0) {
     throw new WrongUse(`--changed chooses the tests itself: leave out "${words[0]}"`);
   }
-  const other = FOR_LABS.find(name => (options[name] ?? false) !== false);
-  if (other !== undefined) throw new WrongUse(`--changed does not work with --${other}`);
+  refuseLabOptions('--changed', options);
   const commit = typeof options.changed === 'string' ? options.changed : undefined;
   const changed = listChangedFiles(root, commit);
   if (changed.length > 0) return chooseForFiles(changed, options);
   const since = commit ?? 'the last commit';
   return {files: [], lines: [`Nothing has changed since ${since}, so no test runs.`]};
+}
+
+/** @throws WrongUse if an option is only for the labs' tests. */
+export function refuseLabOptions(usage: string, options: TestOptions): void {
+  const other = FOR_LABS.find(name => (options[name] ?? false) !== false);
+  if (other !== undefined) throw new WrongUse(`${usage} does not work with --${other}`);
 }
 
 export function listSpecs({all, rest}: TestOptions): readonly KitPath[] {

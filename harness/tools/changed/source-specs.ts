@@ -6,13 +6,20 @@
 import path from 'node:path';
 import {root} from '../../host/register.js';
 import type {KitPath} from '../../parts/declaration';
+import type {TestOptions} from '../../runner/test-options';
 import {counted} from '../../world/text-layout';
 import {AffectedSpecs, DISTANCE} from './affected-specs';
 import type {SpecGroup} from './affected-specs';
-import {listSpecs} from './changed-choice';
+import {listSpecs, refuseLabOptions} from './changed-choice';
 
-/** The lines include the long specs, because most commands have no others. */
-export function describeSpecsOfSources(files: readonly KitPath[]): readonly string[] {
+/**
+ * The lines include the long specs, because most commands have no others.
+ * @throws WrongUse
+ */
+export function describeSpecsOfSources(
+  files: readonly KitPath[], options: TestOptions = {},
+): readonly string[] {
+  refuseLabOptions('--list with a source file', options);
   const affectedSpecs = new AffectedSpecs(listSpecs({all: true}));
   return files.flatMap(file => describeGroups(file, affectedSpecs.by(file)));
 }

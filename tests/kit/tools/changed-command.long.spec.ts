@@ -77,6 +77,12 @@ describe('test --changed', () => {
     expect(refused.status).to.equal(2);
   });
 
+  it('shares its refusal of an option for labs with that list', () => {
+    const {status, stderr} = test('--list', HELPER, '--step', '2');
+    expect(stderr).to.match(/^.*--list with a source file does not work with --step\n$/);
+    expect(status).to.equal(2);
+  });
+
   it('counts an untracked file, and both names of a renamed one', () => {
     git('mv', HELPER, 'moved.ts');
     write('new ß.txt', '');
