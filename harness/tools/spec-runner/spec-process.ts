@@ -18,8 +18,6 @@ const MEMORY_BYTES_MAX = 700 * 2 ** 20;
 /** Most code of a spec file runs only a few thousand times. */
 const OPTIMIZE_LATE =
   ifV8IsKnown(['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000']);
-/** Other files keep the other cores busy, so V8's helper threads take time away from them. */
-const V8_FLAGS: readonly string[] = [INLINE_LITTLE, ...OPTIMIZE_LATE, '--no-parallel-scavenge'];
 
 /** What crosses: an error is not plain data. */
 export interface SentTest extends Omit<PlainTest, 'error'> {
@@ -107,7 +105,7 @@ class Silent extends Reporters.Base {
   }
 }
 
-setV8Flags(V8_FLAGS);
+setV8Flags([INLINE_LITTLE, ...OPTIMIZE_LATE]);
 process.on('disconnect', () => process.exit(0));
 process.on('message', ({file}: {readonly file: string}) => {
   run(file).catch((error: unknown) => sendLoadFailure(file, error));

@@ -9,6 +9,7 @@
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
+import {ifV8IsKnown} from '../../host/inline-little';
 import {root} from '../../host/register.js';
 import {toKitPath} from '../../parts/kit-files';
 import type {PlainTest} from '../../report/plain-test';
@@ -28,6 +29,15 @@ const IDLE_CORES_MIN = 0.25;
 const MEASURE_EVERY_MS = 250;
 /** Further files at a time. They need a limit, because a container may not use all idle cores. */
 const FURTHER_FILES_MAX = 2;
+
+/**
+ * The kit's tests make much garbage, so they get more room for new objects than a lab does.
+ * Other files keep the other cores busy, so one thread collects it, and in one go.
+ */
+const COLLECTING: readonly string[] = [
+  '--max-semi-space-size=32', '--single-threaded-gc',
+  ...ifV8IsKnown(['--no-incremental-marking', '--no-memory-reducer']),
+];
 
 /** A process that is spent must run no further file. */
 type FromChild = SentTest | {readonly over: true; readonly isSpent: boolean};
@@ -137,10 +147,9 @@ export class SpecProcesses {
   }
 }
 
-/** The kit's tests make much garbage, so they get more room for new objects than a lab does. */
 function start(): Worker {
   const child = fork(path.join(__dirname, 'spec-process.js'), [], {
-    execArgv: [...process.execArgv, '--max-semi-space-size=32'],
+    execArgv: [...process.execArgv, ...COLLECTING],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   return {child, meter: new CpuMeter(child.pid)};
