@@ -27,7 +27,7 @@ import {findOwnPart} from '../reports/assignment-part';
 import {assignmentPage} from '../reports/html/html-report';
 import {findWithheld} from '../reports/items/changed-students';
 import type {Item} from '../reports/items/item';
-import {summarizeItem} from '../reports/items/item-lines';
+import {summarizeItems} from '../reports/items/item-lines';
 import {nameSubjects} from '../reports/items/subject-names';
 import {countDoubts} from '../reports/items/withholding';
 import {areReportsBehind} from '../reports/report-stamp';
@@ -63,7 +63,7 @@ export async function uploadCourse(course: CourseFolder, request: UploadRequest)
   const {upload, journal, grades, lab, title, doubts} = await prepareUpload(course, request);
   const {dryRun = false, yes = false, ask} = request;
   const name = nameSubjects(grades);
-  print(...doubts.flatMap(item => summarizeItem(item, name)));
+  print(...summarizeItems(doubts, name));
   const withheld = `${countDoubts(doubts)}, so nothing is sent. Settle that first`;
   if (doubts.length > 0 && !dryRun) throw new WrongUse(withheld);
   let comparison = await upload.compare();

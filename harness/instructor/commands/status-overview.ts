@@ -19,7 +19,7 @@ import {findWithheld} from '../reports/items/changed-students';
 import {countColumns, STATUS_COLUMNS} from '../reports/items/fit-lines';
 import {ALL_LABS, joinLabs, namedLabs} from '../reports/items/item';
 import type {Item} from '../reports/items/item';
-import {summarizeItem} from '../reports/items/item-lines';
+import {summarizeItems} from '../reports/items/item-lines';
 import {nameSubjects} from '../reports/items/subject-names';
 import {isNote, listDoubts} from '../reports/items/withholding';
 import {describeLabs, narrowToLab, sortItems} from '../reports/items/wording';
@@ -54,8 +54,7 @@ export function describeStatus(status: Status): readonly string[] {
 function describeItems(status: Status): readonly string[] {
   const {grades, items, pending, notes} = status;
   const name = nameSubjects(grades);
-  const list = (some: readonly Item[]): readonly string[] =>
-    sortItems(some).flatMap(item => summarizeItem(item, name));
+  const list = (some: readonly Item[]): readonly string[] => summarizeItems(sortItems(some), name);
   const doubts = items.filter(item => !isNote(item));
   const ofCourse = doubts.filter(({labs}) => labs === ALL_LABS);
   const ofColumns = doubts.filter(({labs}) => labs !== ALL_LABS && labs.length === 0);

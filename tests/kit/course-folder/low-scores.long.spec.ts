@@ -96,6 +96,14 @@ describe('a written lab that earns less than half', () => {
     expect(fullStatusLines(trial.open()).join()).to.include('does not load');
   });
 
+  it('shares that item\'s line with a student who has it in another lab too', async () => {
+    await grade(3, {s100: '!!!!!!!!!!', s101: '!!!!!!!!!!'});
+    await grade(4, {s101: '!!!!!!!!!!'});
+    const [ofLab3] = /^Lab 3:[^]*^Lab 4:/m.exec(statusLines(trial.open()).join('\n'))!;
+    expect(ofLab3.match(/\[not-judged\]/g)).to.have.length(1);
+    expect(ofLab3).to.match(/\[not-judged\].*\n.*\(s100\), .*\(s101\)\n/);
+  });
+
   it('is listed apart if its upload lacks all files of a part', async () => {
     await grade(7, {s100: `${SLIP}++++++++++`, s101: '++++++++++mmmmmmmmmm'});
     expect(fullStatusLines(trial.open()).join()).not.to.include('does not load');

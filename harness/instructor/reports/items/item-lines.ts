@@ -20,15 +20,21 @@ import type {Offer} from './wording';
 const COMMAND_COLUMN = 70;
 const NAMES_MARGIN = ' '.repeat(6);
 
-/** Returns the item's headline with the next command, and a line with the names that fit. */
-export function summarizeItem(item: Item, name: NameSubject): readonly string[] {
+/** Returns each headline once, with its next command and a line with the names that fit. */
+export function summarizeItems(items: readonly Item[], name: NameSubject): readonly string[] {
+  return [...Map.groupBy(items, writeFirstLine)].flatMap(([line, alike]) => {
+    const about = alike.flatMap(item => item.about);
+    const names = fitNames(about.map(name), STATUS_COLUMNS - NAMES_MARGIN.length);
+    return names === '' ? [line] : [line, NAMES_MARGIN + names];
+  });
+}
+
+function writeFirstLine(item: Item): string {
   const command = findNextCommand(item);
   const headline = `  [${item.kind}] ${headlineOf(item)}${describePlace(item)}`;
   const start = cutToColumns(headline, STATUS_COLUMNS - command.length - 2);
   const column = Math.min(COMMAND_COLUMN, STATUS_COLUMNS - command.length);
-  const line = start + ' '.repeat(Math.max(2, column - countColumns(start))) + command;
-  const names = fitNames(item.about.map(name), STATUS_COLUMNS - NAMES_MARGIN.length);
-  return names === '' ? [line] : [line, NAMES_MARGIN + names];
+  return start + ' '.repeat(Math.max(2, column - countColumns(start))) + command;
 }
 
 /** Other items are listed under their labs. */
