@@ -9,6 +9,7 @@ import {root} from '../../../harness/host/register.js';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {bySize} from '../full-size';
+import {shortGrading} from '../grade/run/short-grading';
 
 const flotilla = path.join(root, 'harness/cli/flotilla.js');
 const FURTHER = bySize({usual: [], full: ['hugo-commits-by-counting']});
@@ -18,9 +19,11 @@ const HANDED_IN = ['ada-complete', 'ben-untouched', 'gita-log-only.zip', ...FURT
 describe('an exam', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-exam-spec-'));
   const class_ = path.join(folder, 'class');
-  const run = (...words: readonly string[]): string =>
+  const runWith = (env: NodeJS.ProcessEnv, words: readonly string[]): string =>
     execFileSync(process.execPath, [flotilla, 'quiz', ...words],
-      {encoding: 'utf8', cwd: folder, stdio: 'pipe'});
+      {encoding: 'utf8', cwd: folder, stdio: 'pipe', env: {...process.env, ...env}});
+  /** The control is the same for every class, so only the first exam has it. */
+  const run = (...words: readonly string[]): string => runWith(shortGrading(), words);
   const read = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
   const questionsOn = (page: string): readonly string[] =>
     [...read(page).matchAll(/<fieldset>[^]*?<\/fieldset>/g)].map(String);
@@ -49,7 +52,7 @@ describe('an exam', () => {
     for (const name of HANDED_IN) {
       fs.cpSync(path.join(samplesFolder(), name), path.join(class_, name), {recursive: true});
     }
-    said = makeExam('class', 'one', 'ours');
+    said = runWith({}, ['--exam', 'class', '--out', 'one', '--secret', 'ours', '--questions', '3']);
   });
   after(() => removeFolder(folder));
 
