@@ -60,13 +60,19 @@ function scoreBothWays({lab}: NamedLab, results: readonly ScenarioResult[]): Per
   return {plain: score([]), withSteps: score(USUAL_STEP_LABS)};
 }
 
-function fillInConstants(stage: string, {lab, part}: NamedLab, constants: typeof CONSTANTS): void {
+/** Returns the new code of all the unit's files. */
+function fillInConstants(
+  stage: string, {lab, part}: NamedLab, constants: typeof CONSTANTS,
+): string {
   const own = part?.files ?? lab.files.map(({file}) => file);
+  let code = '';
   for (const file of [...own, ...part?.goesOnIn ?? []]) {
-    const text = fs.readFileSync(path.join(stage, file), 'utf8');
-    fs.writeFileSync(path.join(stage, file),
-      text.replace(TODO, (_todo, name: string) => `return ${constants[name] ?? ''};`));
+    const text = fs.readFileSync(path.join(stage, file), 'utf8')
+      .replace(TODO, (_todo, name: string) => `return ${constants[name] ?? ''};`);
+    fs.writeFileSync(path.join(stage, file), text);
+    code += text;
   }
+  return code;
 }
 
 function printFigure(name: string, scores: readonly Percents[]): void {
@@ -121,12 +127,14 @@ describe('the score of an unfinished lab', () => {
     it(`gains next to nothing from constants in lab ${id}`, async () => {
       const unit = findGraded(id);
       const firstStep = STEPS.findIndex(step => splitStep(step).lab === id);
-      const scores: Percents[] = [];
+      // A lab without a function in CONSTANTS has the same code both times.
+      const stagesByCode = new Map<string, string>();
       for (const constants of [CONSTANTS, {}]) {
         const stage = layStage(STEPS[firstStep - 1]!);
-        fillInConstants(stage, unit, constants);
-        scores.push(await measure(unit, stage));
+        stagesByCode.set(fillInConstants(stage, unit, constants), stage);
       }
+      const scores: Percents[] = [];
+      for (const stage of stagesByCode.values()) scores.push(await measure(unit, stage));
       printFigure(`constants and empty bodies in lab ${id}`, scores);
       for (const {plain, withSteps} of scores) {
         expect(withSteps - plain).to.be.within(0, CONSTANTS_GAIN_MAX);
