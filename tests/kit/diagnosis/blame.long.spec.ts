@@ -20,6 +20,7 @@ import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {resultOf} from '../../../harness/scenario/results';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 import type {Freedom} from '../freedoms/freedom';
 import {layOver} from '../freedoms/lay-over';
@@ -328,6 +329,8 @@ describe('a mistake in a helper of the tested code', () => {
   const LACKS_STORE = ['this.values.set(key, value);', ''] as const;
   const isOfStore = (test: ScenarioDefinition): boolean =>
     isDirect(test) && test.title.includes('KvStore');
+  const blameUnsyncedDriver = computedOnce(() =>
+    blame({lab: '7d', edits: {'driver.ts': [['this.hasUnsynced = true;', '']]}}));
 
   it('lists it after the tested function', async () => {
     const edits = {'kv-store.ts': [LACKS_STORE]};
@@ -347,16 +350,14 @@ describe('a mistake in a helper of the tested code', () => {
   });
 
   it('makes a method the first suspect, and never the tested class', async () => {
-    const edits = {'driver.ts': [['this.hasUnsynced = true;', '']]} as const;
-    const found = await blame({lab: '7d', edits});
+    const found = await blameUnsyncedDriver();
 
     expect([found.name, found.isUnsure]).to.deep.equal(['carryOut', true]);
     expect(listNames(found)).to.not.include('Driver');
   });
 
   it('lists the methods of the tested class that ran, however many they are', async () => {
-    const edits = {'driver.ts': [['this.hasUnsynced = true;', '']]} as const;
-    const found = await blame({lab: '7d', edits});
+    const found = await blameUnsyncedDriver();
 
     expect(listNames(found)).to.include('start').and.have.length.above(3);
     expect(readSuspects(found).map(({name}) => name)).to.deep.equal(listNames(found));
