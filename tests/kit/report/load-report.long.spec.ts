@@ -115,7 +115,8 @@ describe('code that does not load', () => {
   it('names a comment that hides an export', () => {
     const head = 'export function takeCommitted';
     edit(copy.path, 'commit.ts', head, `/* A note\n${head}() {}\n/** Mine. */\nfunction other`);
-    expect(run(['test', 'commit'])).to.match(/> +\d+ \| \/\* A note[^]*here hides takeCommitted/);
+    expect(run(['test', 'commit', '--id', 'first-takecommitted']))
+      .to.match(/> +\d+ \| \/\* A note[^]*here hides takeCommitted/);
   });
 
   it('is told once for an empty file, although each test misses another export', () => {
