@@ -7,6 +7,7 @@ import type {Standing} from '../../../harness/progress/standing';
 import {testsOfStep} from '../../../harness/progress/units';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {COPYING_LOG, GROWING_LOG} from '../cli/copying-loop';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
@@ -16,6 +17,22 @@ const STEP_3_IS_BROKEN = /^(Subject.*\n\n)?Lab 3 · replication, step 3 passed b
 
 function findLog(store: ProgressStore): Standing {
   return store.standings().find(({unit}) => unit.id === '1')!;
+}
+
+const passLog = computedOnce(() => {
+  const copy = copyOf('reference');
+  flotilla(['test', 'log', '--subject', copy.path]);
+  const store = new ProgressStore(findSubject(copy.path)).load();
+  const record = store.records.get(findLog(store).unit)!;
+  removeFolder(store.folder);
+  copy.clean();
+  return record;
+});
+
+/** Gives a subject the record that `test log` leaves on the reference. */
+function recordPassedLog(folder: string): void {
+  const store = new ProgressStore(findSubject(folder));
+  store.save(findLog(store).unit, passLog());
 }
 
 describe('a step that has passed', () => {
@@ -112,7 +129,7 @@ describe('a log that fails most of its tests after an edit', () => {
   it('is reported without rerunning the labs after it', () => {
     const mine = copyOf('reference');
     const run = (...words: string[]): string => flotilla([...words, '--subject', mine.path]).out;
-    run('test', 'log');
+    recordPassedLog(mine.path);
     run('test', 'replication', '--step', '3');
     edit(mine.path, 'log.ts', 'lastIncludedIndex + this.entries.length;', 'lastIncludedIndex;');
     run('test', 'commit', '--step', '2');
@@ -165,8 +182,7 @@ describe('a log that gets an endless loop after it has passed', () => {
     it(`earns nothing for the tests that "${words.join(' ')}" skips, until they have run`, () => {
       const readPoints = (): number => findLog(openStore()).points;
       const reference = readKitFile('reference/log.ts');
-      writeLog(reference);
-      run('test', 'log');
+      recordPassedLog(mine.path);
       writeLog(GROWING_LOG.text);
       expect(run('status')).to.match(/ 8 of 8 points.*This counts \d+ verdicts on earlier code/s);
       run(...words);
