@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import type {WayName} from '../../../harness/progress/ways';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -15,6 +16,9 @@ describe('a learner on the short way', () => {
   const run = (...words: string[]): Ran => flotilla([...words, '--plain', '--subject', mine.path]);
   const takeFromReference = (file: string): void => {
     fs.copyFileSync(path.join(root, 'reference', file), path.join(mine.path, file));
+  };
+  const chooseWay = (way: WayName): void => {
+    new ProgressStore(findSubject(mine.path)).saveWay(way);
   };
   before(() => {
     mine = copyOf('skeleton');
@@ -40,7 +44,7 @@ describe('a learner on the short way', () => {
   });
 
   it('sees a skipped step run once it is written', () => {
-    run('status', '--way', 'short');
+    chooseWay('short');
     takeFromReference('log.ts');
 
     const {code, out} = run('test', 'log');
@@ -53,7 +57,7 @@ describe('a learner on the short way', () => {
     const readPoints = (): string => /[\d.]+ of 100 points/.exec(run('status').out)![0];
     const file = path.join(mine.path, 'log.ts');
     removeFolder(new ProgressStore(findSubject(mine.path)).folder);
-    run('status', '--way', 'short');
+    chooseWay('short');
     takeFromReference('log.ts');
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('checkIndex(index, ', 'void ('));
     run('test', 'log');
@@ -66,8 +70,8 @@ describe('a learner on the short way', () => {
 
   it('reads in hand-in that the same tests are postponed, and not that they are unwritten', () => {
     writeShortWaySolution(mine.path);
-    const handIn = (way: string, lab: string): string => {
-      run('status', '--way', way);
+    const handIn = (way: WayName, lab: string): string => {
+      chooseWay(way);
       return run('hand-in', lab, '--out', path.join(mine.path, 'hand-in.zip')).out;
     };
     takeFromReference('log.ts');
@@ -78,7 +82,7 @@ describe('a learner on the short way', () => {
   });
 
   it('is told on stderr which tests another reporter leaves out', () => {
-    run('status', '--way', 'short');
+    chooseWay('short');
     takeFromReference('log.ts');
 
     const {out, err} = run('test', 'log', '--reporter', 'json');
