@@ -8,6 +8,8 @@ import {copyOf, edit, flotilla} from './run-flotilla';
 import type {Ran} from './run-flotilla';
 
 const EXAMPLE = 'tests/1-log/append.test.ts';
+/** An example has its lab's scenarios before it, even if only one file of them runs. */
+const SCENARIOS = 'tests/1-log/01-appending.spec.ts';
 const TITLE = 'append keeps the entries in order';
 const PUSH = 'this.entries.push(frozenCopy(entry));';
 /** Only the example gets into this branch, so all scenarios pass. */
@@ -61,7 +63,7 @@ describe('a lab\'s example', () => {
 
   it('leaves the room to problem 1 if scenarios fail too', () => {
     beforeAppend('if (entry.term === 2) return 0;');
-    const {out} = test('log');
+    const {out} = test(SCENARIOS, EXAMPLE);
 
     expect(out).to.match(/Examples of unit tests +0 passed, 1 failed +tests\/1-log\/append/);
     expect(out).to.include('Problem 1').and.not.include('to equal \'1 1 2\'');
@@ -70,7 +72,7 @@ describe('a lab\'s example', () => {
   it('takes no line from a failure\'s report if it passes', () => {
     beforeAppend('if (entry.term === 3) return 0;');
 
-    expect(test('log').out).to.include('Problem 1').and.not.match(/examples? of/i);
+    expect(test(SCENARIOS, EXAMPLE).out).to.include('Problem 1').and.not.match(/examples? of/i);
   });
 
   it('waits for an unwritten function', () => {
@@ -93,13 +95,13 @@ describe('a lab\'s example', () => {
 
     expect(out).to.include('The tests cannot load mine/log.ts').and.not.include('Example');
     expect(err).to.equal('');
-    expect(statesOfExample(mocha('tests/1-log', `--subject=${mine.path}`)))
+    expect(statesOfExample(mocha(SCENARIOS, EXAMPLE, `--subject=${mine.path}`)))
       .to.deep.equal(['pending']);
   });
 
   it('does not run code that only a box can stop', () => {
     beforeAppend('if (entry.term === 2) process.exit(0);');
-    const {out, code} = test('log');
+    const {out, code} = test(SCENARIOS, EXAMPLE);
 
     expect(out).to.include('Problem 1');
     expect(code).to.equal(1);
@@ -108,7 +110,7 @@ describe('a lab\'s example', () => {
   it('lets no print and no timer of the student escape', () => {
     beforeAppend(`${IF_IN_EXAMPLE} { console.log('hello'); setInterval(() => 0, 1); }`);
 
-    expect(statesOfExample(mocha('tests/1-log', `--subject=${mine.path}`)))
+    expect(statesOfExample(mocha(SCENARIOS, EXAMPLE, `--subject=${mine.path}`)))
       .to.deep.equal(['passes']);
   });
 
