@@ -140,7 +140,8 @@ describe('the verdict of a run', () => {
 
     for (const name of ['test', 'mocha'] as const) {
       it(`drops no scenario under ${name}, and is named once`, () => {
-        breakCommit();
+        // Unwritten code fails the scenarios too, and needs no diagnosis.
+        fs.copyFileSync(path.join(root, 'skeleton/commit.ts'), path.join(mine.path, 'commit.ts'));
         const file = write('describe.only("focus", () => { it("passes", () => {}); });');
         const {code, err} = commands[name]('tests/4-commit', file);
 
