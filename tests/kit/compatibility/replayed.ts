@@ -34,6 +34,8 @@ export interface KeptOutcome {
 export class Replayer {
   private readonly changed = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-replayed-'));
   private readonly host;
+  /** The kit makes its import tables once for each subject. */
+  private readonly subjectsByMistake = new Map<Mistake | undefined, Subject>();
 
   constructor(private readonly kit: string, private readonly submission: () => string) {
     const {InProcessHost} = this.load<typeof import('../../../harness/host/in-process-host')>(
@@ -67,7 +69,7 @@ export class Replayer {
   compileMistakes(mistakes: readonly Mistake[]): void {
     const {compileAhead} = this.load<typeof import('../../../harness/host/register.js')>(
       'host/register.js');
-    compileAhead(mistakes.map(mistake => this.writeMistake(mistake)));
+    compileAhead(mistakes.map(mistake => this.subjectWith(mistake).overlay![mistake.file]!));
   }
 
   async close(): Promise<void> {
@@ -76,6 +78,10 @@ export class Replayer {
   }
 
   private subjectWith(mistake?: Mistake): Subject {
+    return this.subjectsByMistake.getOrInsertComputed(mistake, () => this.makeSubject(mistake));
+  }
+
+  private makeSubject(mistake?: Mistake): Subject {
     // An outcome keeps no words, so the diagnosis need not parse the code for a cause.
     const subject = {name: 'skeleton', folder: this.submission(), isUnreadable: true};
     if (mistake === undefined) return subject;

@@ -3,16 +3,19 @@
  * and with the same verdict.
  *
  * A kit whose worlds have changed says that the seed may mean another run, and then only the
- * verdict is the same.
+ * verdict is the same. Releases that kept the same run of the same code share one replay of it.
  */
 import {expect} from 'chai';
+import {hash} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {labNumbered, labsUsedBy} from '../../../harness/scenario/labs';
+import {modulesOf} from '../../../harness/scenario/subject';
 import {readToken, replaysExactly} from '../../../harness/scenario/token';
 import {fixture, unpacked} from './fixtures';
 import {Replayer} from './replayed';
-import type {KeptRun} from './replayed';
+import type {KeptOutcome, KeptRun} from './replayed';
 
 /** The tokens of each version, and the solution that they ran on. */
 const VERSIONS = [
@@ -33,20 +36,46 @@ const VERSIONS = [
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
 
+const outcomesByRun = new Map<string, KeptOutcome>();
+
+/** Hashes each file of a solution that a lab's tests can load. */
+function digestCode(folder: string, number: number): string {
+  const lab = labNumbered(number)!;
+  const subject = {name: 'skeleton', folder};
+  const imported = [lab, ...labsUsedBy(lab)]
+    .flatMap(used => Object.values(modulesOf(subject, used.number)))
+    .map(({file}) => file);
+  const own = lab.files.map(({file}) => path.join(folder, file));
+  const texts = [...new Set([...imported, ...own])]
+    .filter(file => file.startsWith(folder) && fs.existsSync(file))
+    .map(file => [path.relative(folder, file), fs.readFileSync(file, 'utf8')]);
+  return hash('sha1', JSON.stringify(texts));
+}
+
+/** The version is left out, because a replayer does not read it. */
+function nameRun({token, mistake}: KeptRun, code: string): string {
+  const {version: _version, ...run} = readToken(token)!;
+  return JSON.stringify([run, mistake, code]);
+}
+
 for (const {release, archive, folder} of VERSIONS) {
   describe(`replay tokens of ${release}`, () => {
     const runs = JSON.parse(fs.readFileSync(fixture(release, 'tokens.json'), 'utf8')) as KeptRun[];
     const solution = unpacked(release, archive);
-    const replayer = new Replayer(root, () => path.join(solution.folder, folder));
+    const submission = (): string => path.join(solution.folder, folder);
+    const replayer = new Replayer(root, submission);
     before(() => replayer.compileMistakes(runs.flatMap(run => run.mistake ?? [])));
     after(() => replayer.close());
 
     for (const lab of new Set(runs.map(labOf))) {
       it(`bring back the same runs: lab ${lab}`, async () => {
         const ofLab = runs.filter(run => labOf(run) === lab);
+        const code = digestCode(submission(), lab);
         const today: KeptRun[] = [];
         for (const run of ofLab) {
-          const outcome = await replayer.replay(run.token, run.mistake);
+          const name = nameRun(run, code);
+          const outcome = outcomesByRun.get(name) ?? await replayer.replay(run.token, run.mistake);
+          outcomesByRun.set(name, outcome);
           const isOfThisKit = replaysExactly(readToken(run.token)!);
           today.push({
             ...run, outcome: isOfThisKit ? outcome : {...run.outcome, verdict: outcome.verdict},
