@@ -16,6 +16,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
+import type {Subject} from '../../../harness/scenario/subject';
 import {bySize} from '../full-size';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
@@ -42,7 +43,7 @@ function importFile(name: string, overlay: Readonly<Record<string, string>>): un
 
 /** Returns the printed lines. An error ends them, and one that is no Error is told apart. */
 function runProgram(
-  program: readonly string[], overlay: Readonly<Record<string, string>> = {},
+  code: string, overlay: Readonly<Record<string, string>> = {},
 ): readonly string[] {
   const printed: string[] = [];
   const log = (value: unknown): void => {
@@ -50,9 +51,6 @@ function runProgram(
       depth: null, maxArrayLength: null, breakLength: Infinity,
     }));
   };
-  const code = ts.transpile(program.join('\n'), {
-    module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022,
-  });
   try {
     vm.compileFunction(code, ['exports', 'require', 'console'])(
       {}, (name: string) => importFile(name, overlay), {log});
@@ -69,9 +67,12 @@ function readDemand(program: readonly string[]): string {
   return comment.startsWith('must throw') ? THREW : comment.replace(/^must be /, '');
 }
 
-function findFault(program: readonly string[], mutant: Mutant): string | undefined {
-  const right = runProgram(program).join('\n');
-  const wrong = runProgram(program, layOver(mutant).overlay).join('\n');
+function findFault(program: readonly string[], {overlay}: Subject): string | undefined {
+  const code = ts.transpile(program.join('\n'), {
+    module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022,
+  });
+  const right = runProgram(code).join('\n');
+  const wrong = runProgram(code, overlay).join('\n');
   const meetsDemand = right.replace(/\s/g, '') === readDemand(program).replace(/\s/g, '');
   if (!meetsDemand) return `prints ${right} on the reference`;
   return wrong === right ? `prints the right answer, ${right}` : undefined;
@@ -103,7 +104,7 @@ describe('a program "To see it yourself"', () => {
           const {claim, code = []} = shown.failure?.parts ?? {};
           if (code.length === 0) continue;
           programCount++;
-          const fault = findFault(code, mutant);
+          const fault = findFault(code, subject);
           if (fault === undefined) continue;
           faults.push([`${mutant.id}, ${scenario.name}: ${claim}`, ...code, fault].join('\n'));
         }
