@@ -14,6 +14,9 @@ import {filesBelow} from './archive';
 import {RELEASES, unpacked} from './fixtures';
 import {typeErrorsIn} from './type-errors';
 
+/** Most files of the skeleton are the same in many releases, and today's are needed for each. */
+const declarationsBySource = new Map<string, string>();
+
 for (const release of RELEASES) {
   describe(`students' files of ${release}`, () => {
     const raft = unpacked(release, 'raft');
@@ -80,9 +83,10 @@ function declare(folder: string, target: string): void {
   for (const file of listLabFiles(folder)) {
     fs.mkdirSync(path.dirname(path.join(target, file)), {recursive: true});
     const text = fs.readFileSync(path.join(folder, file), 'utf8');
-    const {outputText} = ts.transpileDeclaration(text, {fileName: file});
+    const declarations = declarationsBySource.getOrInsertComputed(`${file}\n${text}`,
+      () => ts.transpileDeclaration(text, {fileName: file}).outputText);
     fs.writeFileSync(path.join(target, file.replace('.ts', '.d.ts')),
-      outputText.replace(/^ *(private|protected) .*\n/gm, ''));
+      declarations.replace(/^ *(private|protected) .*\n/gm, ''));
   }
 }
 
