@@ -6,13 +6,12 @@
  * verdict is the same. Releases that kept the same run of the same code share one replay of it.
  */
 import {expect} from 'chai';
-import {hash} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {labNumbered, labsUsedBy} from '../../../harness/scenario/labs';
-import {modulesOf} from '../../../harness/scenario/subject';
+import {labNumbered} from '../../../harness/scenario/labs';
 import {readToken, replaysExactly} from '../../../harness/scenario/token';
+import {digestLabCode} from './code-digest';
 import {fixture, unpacked} from './fixtures';
 import {Replayer} from './replayed';
 import type {KeptOutcome, KeptRun} from './replayed';
@@ -38,20 +37,6 @@ const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
 
 const outcomesByRun = new Map<string, KeptOutcome>();
 
-/** Hashes each file of a solution that a lab's tests can load. */
-function digestCode(folder: string, number: number): string {
-  const lab = labNumbered(number)!;
-  const subject = {name: 'skeleton', folder};
-  const imported = [lab, ...labsUsedBy(lab)]
-    .flatMap(used => Object.values(modulesOf(subject, used.number)))
-    .map(({file}) => file);
-  const own = lab.files.map(({file}) => path.join(folder, file));
-  const texts = [...new Set([...imported, ...own])]
-    .filter(file => file.startsWith(folder) && fs.existsSync(file))
-    .map(file => [path.relative(folder, file), fs.readFileSync(file, 'utf8')]);
-  return hash('sha1', JSON.stringify(texts));
-}
-
 /** The version is left out, because a replayer does not read it. */
 function nameRun({token, mistake}: KeptRun, code: string): string {
   const {version: _version, ...run} = readToken(token)!;
@@ -70,7 +55,7 @@ for (const {release, archive, folder} of VERSIONS) {
     for (const lab of new Set(runs.map(labOf))) {
       it(`bring back the same runs: lab ${lab}`, async () => {
         const ofLab = runs.filter(run => labOf(run) === lab);
-        const code = digestCode(submission(), lab);
+        const code = digestLabCode(submission(), labNumbered(lab)!);
         const today: KeptRun[] = [];
         for (const run of ofLab) {
           const name = nameRun(run, code);
