@@ -60,8 +60,9 @@ export function areSimilarIds(one: string, other: string): boolean {
 
 /** Chooses between two similar ids. If neither has lost anything, the first one wins. */
 export function lessChangedId(one: string, other: string): string {
-  if (roundedForms(other).includes(comparedForm(one))) return plainId(other);
-  if (roundedForms(one).includes(comparedForm(other))) return plainId(one);
+  const [form, otherForm] = [comparedForm(one), comparedForm(other)];
+  if (roundedForms(otherForm).includes(form)) return plainId(other);
+  if (roundedForms(form).includes(otherForm)) return plainId(one);
   const hasMoreZeros = withoutFormat(other).length > withoutFormat(one).length;
   const isPlainer = withoutFormat(other) === other && withoutFormat(one).length === other.length;
   return plainId(hasMoreZeros || isPlainer ? other : one);
@@ -71,7 +72,7 @@ export function lessChangedId(one: string, other: string): string {
 export function usualSpellings(id: string): readonly string[] {
   const form = comparedForm(id);
   const padded = Array.from({length: DIGITS_KEPT}, (_, zeros) => '0'.repeat(zeros) + form);
-  return [...padded, `${form}.0`, ...roundedForms(id)];
+  return [...padded, `${form}.0`, ...roundedForms(form)];
 }
 
 /** Finds items by an id, whether a spreadsheet has changed the id that is asked for or theirs. */
@@ -85,8 +86,9 @@ export class SimilarIds<Item> {
 
   add(id: string, item: Item): void {
     if (id === '') return;
-    addTo(this.itemsByForm, comparedForm(id), item);
-    for (const form of roundedForms(id)) addTo(this.itemsByRoundedForm, form, item);
+    const form = comparedForm(id);
+    addTo(this.itemsByForm, form, item);
+    for (const rounded of roundedForms(form)) addTo(this.itemsByRoundedForm, rounded, item);
   }
 
   /** The result includes the items with exactly this id. */
@@ -95,7 +97,7 @@ export class SimilarIds<Item> {
     const found = [
       this.itemsByForm.get(form),
       this.itemsByRoundedForm.get(form),
-      ...roundedForms(id).map(rounded => this.itemsByForm.get(rounded)),
+      ...roundedForms(form).map(rounded => this.itemsByForm.get(rounded)),
     ];
     return [...new Set(found.flatMap(items => [...items ?? []]))];
   }
@@ -115,9 +117,12 @@ function comparedForm(id: string): string {
   return plainKey(withoutFormat(id)).replace(/^0+(?=\d+$)/, '');
 }
 
-/** Excel cuts a long number off, LibreOffice rounds it, and a script reads it as a float. */
-function roundedForms(id: string): readonly string[] {
-  const digits = comparedForm(id);
+/**
+ * Excel cuts a long number off, LibreOffice rounds it, and a script reads it as a float.
+ *
+ * @param digits is an id in its compared form.
+ */
+function roundedForms(digits: string): readonly string[] {
   const isLongNumber = digits.length > DIGITS_KEPT && /^\d+$/.test(digits);
   if (!isLongNumber || !Number.isFinite(Number(digits))) return [];
   const exact = BigInt(digits);

@@ -251,9 +251,10 @@ export interface Assignment {
 }
 
 export function assignmentsIn(table: Table): readonly Assignment[] {
+  const row = possibleRow(table);
   return table.header.flatMap((title, column) => {
     const [, name = '', number] = ASSIGNMENT.exec(title.normalize('NFKC')) ?? [];
-    const pointsPossible = numberInCell(table.cell(possibleRow(table), column));
+    const pointsPossible = numberInCell(table.cell(row, column));
     return number === undefined ? [] : [{column, title, name, number, pointsPossible}];
   });
 }
