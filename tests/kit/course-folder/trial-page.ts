@@ -13,6 +13,7 @@ import type {
   SubjectMarks,
 } from '../../../harness/instructor/marking/edits/protocol';
 import {saveEdit} from '../../../harness/instructor/marking/edits/save-edit';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 
@@ -27,21 +28,35 @@ export function expectSaved(answer: EditAnswer): Saved {
   return answer as Saved;
 }
 
-export class TrialPage {
-  constructor(private readonly trial: TrialCourse, private readonly lab = 1) {}
+/** One reading of a course. Its pages do not follow a later change. */
+export class PageView {
+  readonly describe = computedOnce((): LabMarking => describeLab(this.source));
 
-  describe(): LabMarking {
-    return describeLab(this.readSource(new CourseJournal(this.trial.open())));
-  }
+  constructor(readonly source: MarkingSource) {}
 
   /** @param word a part of a student's label, 'rubric', or 'mistake' for the first mistake. */
   open(word: string): SubjectMarks {
-    const source = this.readSource(new CourseJournal(this.trial.open()));
-    if (word === RUBRIC_KEY) return describeMarks(source, RUBRIC_KEY)!;
-    const {students, mistakes} = describeLab(source);
+    if (word === RUBRIC_KEY) return describeMarks(this.source, RUBRIC_KEY)!;
+    const {students, mistakes} = this.describe();
     const student = students.find(({label}) => label.includes(word));
     const {key} = (word === 'mistake' ? mistakes[0] : student)!;
-    return describeMarks(source, key)!;
+    return describeMarks(this.source, key)!;
+  }
+}
+
+export class TrialPage {
+  constructor(private readonly trial: TrialCourse, private readonly lab = 1) {}
+
+  load(): PageView {
+    return new PageView(this.readCourse().source);
+  }
+
+  describe(): LabMarking {
+    return this.load().describe();
+  }
+
+  open(word: string): SubjectMarks {
+    return this.load().open(word);
   }
 
   read(word: string, address: EntryAddress): string {
@@ -81,8 +96,8 @@ export class TrialPage {
   }
 
   compareCode(word: string): readonly CodeChange[] {
-    const source = this.readSource(new CourseJournal(this.trial.open()));
-    return listCodeChanges(source, this.open(word).key);
+    const view = this.load();
+    return listCodeChanges(view.source, view.open(word).key);
   }
 
   /** Presses a button of the first doubt, in the first row that has it and this text. */
@@ -95,8 +110,8 @@ export class TrialPage {
   }
 
   send(edit: unknown): EditAnswer {
-    const journal = new CourseJournal(this.trial.open());
-    return saveEdit(this.readSource(journal), JSON.parse(JSON.stringify(edit)), act => {
+    const {journal, source} = this.readCourse();
+    return saveEdit(source, JSON.parse(JSON.stringify(edit)), act => {
       journal.record(act);
       return journal.recordedGrades()!;
     });
@@ -108,9 +123,11 @@ export class TrialPage {
     return printedBy(() => change.finish(change.record(), 'Saved.'));
   }
 
-  private readSource(journal: CourseJournal): MarkingSource {
-    const {readFiles} = reportedCourse(this.trial.open());
-    return {grades: journal.currentGrades(), lab: this.lab, readFiles};
+  private readCourse(): {journal: CourseJournal; source: MarkingSource} {
+    const course = this.trial.open();
+    const journal = new CourseJournal(course);
+    const {readFiles} = reportedCourse(course);
+    return {journal, source: {grades: journal.currentGrades(), lab: this.lab, readFiles}};
   }
 }
 

@@ -8,6 +8,7 @@ import type {SheetOptions} from '../../../harness/instructor/commands/course-she
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import type {SheetReading} from '../../../harness/instructor/marking/sheet-changes';
 import type {Grade} from '../../../harness/instructor/model/grade';
+import type {ClassGrades} from '../../../harness/instructor/points/class-grades';
 import {printedBy, TrialCourse} from './trial-course';
 
 export const REVIEW = 'Code review (of 5)';
@@ -30,7 +31,11 @@ export async function makeGradedTrial(settings: object = {}): Promise<TrialCours
 }
 
 export function gradeOfStudent(trial: TrialCourse, id: string): Grade {
-  return currentGrades(trial.open()).grades
+  return findGradeOf(currentGrades(trial.open()), id);
+}
+
+export function findGradeOf({grades}: ClassGrades, id: string): Grade {
+  return grades
     .find(({student, students = [student]}) => students.some(member => member?.id === id))!;
 }
 
