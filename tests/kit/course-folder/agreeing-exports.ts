@@ -8,6 +8,7 @@ import {parse} from 'csv-parse/sync';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {emailOf, idOf, LABS, NAMES} from './trial-course';
 import type {TrialCourse} from './trial-course';
 
@@ -30,7 +31,11 @@ const GRADEBOOKS: readonly Gradebook[] = [
 const WORKSHEET = {file: 'moodle-worksheet.csv', emailTitle: 'Email address'};
 const GRADES = {file: 'grades.csv', emailTitle: 'student email'};
 
+/** It reads each file once, so make a new one after each command. */
 export class Exports {
+  private readonly linesByFile = new Map<string, readonly Line[]>();
+  private readonly readCanvasRows = computedOnce(() => this.trial.readCanvasRows());
+
   constructor(private readonly trial: TrialCourse) {}
 
   /** The trial must write the report 'csv', and the course the format 'moodle'. */
@@ -90,7 +95,7 @@ export class Exports {
   /** Returns the cells of the labs and of the total. A dash and an excuse are empty cells. */
   private readPoints(gradebook: Gradebook, who: number): readonly string[] {
     const line = gradebook.file === 'canvas.csv'
-      ? this.trial.readCanvasRows().find(row => row[gradebook.emailTitle] === emailOf(who)) ?? {}
+      ? this.readCanvasRows().find(row => row[gradebook.emailTitle] === emailOf(who)) ?? {}
       : this.findLine(gradebook, who);
     const labTitles = LABS.map(lab =>
       Object.keys(line).find(title => title.startsWith(`${gradebook.labWord} ${lab}`)) ?? '');
@@ -99,11 +104,15 @@ export class Exports {
   }
 
   private findLine({file, emailTitle}: typeof GRADES, who: number): Line {
-    if (!fs.existsSync(this.locate(file))) return {};
-    const lines = parse<Line>(fs.readFileSync(this.locate(file)), {columns: true, bom: true})
+    const lines = this.linesByFile.getOrInsertComputed(file, () => this.readLines(file))
       .filter(line => line[emailTitle] === emailOf(who));
     expect(lines.length, `the lines of ${idOf(who)} in ${file}`).to.be.at.most(1);
     return lines[0] ?? {};
+  }
+
+  private readLines(file: string): readonly Line[] {
+    if (!fs.existsSync(this.locate(file))) return [];
+    return parse<Line>(fs.readFileSync(this.locate(file)), {columns: true, bom: true});
   }
 
   private locate(file: string): string {
