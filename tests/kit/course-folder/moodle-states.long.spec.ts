@@ -5,19 +5,21 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
-import {MoodleCourse, readColumn, readReal} from './real-moodle';
+import {MoodleCourse, readColumn, readReal, useGradedLab1} from './real-moodle';
 import {listCodes} from './status-codes';
 import {fullStatusLines} from './status-text';
 import {printedBy, tickOnEachLook} from './trial-course';
 
+const NOW = '2027-01-06';
 const REOPENED = 'lab1-worksheet-3-reopened.csv';
 const LEFT_OUT = 'a grade would use up a reopened attempt';
 
 describe('the states of a row in Moodle\'s worksheet', () => {
   let trial: MoodleCourse;
+  let clock: sinon.SinonFakeTimers;
 
   beforeEach(() => {
-    tickOnEachLook('2027-01-06');
+    clock = tickOnEachLook(NOW);
     trial = new MoodleCourse();
   });
   afterEach(() => {
@@ -52,8 +54,9 @@ describe('the states of a row in Moodle\'s worksheet', () => {
   });
 
   describe('a reopened attempt', () => {
+    const copyGradedLab1 = useGradedLab1(NOW);
     beforeEach(async () => {
-      await trial.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      copyGradedLab1(trial, clock);
       await trial.reportReal(1, REOPENED);
     });
 

@@ -11,11 +11,12 @@ import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {isOutdated} from './moodle-worksheet';
-import {MoodleCourse, readColumn, readReal, realFile} from './real-moodle';
+import {MoodleCourse, readColumn, readReal, realFile, useGradedLab1} from './real-moodle';
 import {printedBy, tickOnEachLook} from './trial-course';
 
 /** In the later assignments, Noor has joined and Sam is suspended. */
 const LATER_CLASS = 'german-participants.csv';
+const NOW = '2027-01-05T19:00:00Z';
 const GRADED_AT = 'Last modified (grade)';
 
 /** Gives the grades that Moodle has in a worksheet, in the form in which the kit writes them. */
@@ -34,9 +35,11 @@ describe('the downloads of Moodle 4.5.6', () => {
 });
 
 describe('a course on a real Moodle', () => {
+  const copyGradedLab1 = useGradedLab1(NOW);
   let course: MoodleCourse;
+  let clock: sinon.SinonFakeTimers;
   beforeEach(() => {
-    tickOnEachLook('2027-01-05T19:00:00Z');
+    clock = tickOnEachLook(NOW);
     course = new MoodleCourse();
   });
   afterEach(() => {
@@ -96,7 +99,7 @@ describe('a course on a real Moodle', () => {
     });
 
     it('counts lateness, an extension and an override, and lists a draft', async () => {
-      await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      copyGradedLab1(course, clock);
       expect(course.readUpload()).to.deep.equal(readStored('lab1-worksheet-2-graded.csv'));
       expect(await course.reportReal(1, 'lab1-worksheet-2-graded.csv'))
         .to.include('Nobody\'s points moved. 1 item can still').and.not.include('replaces marks');
@@ -104,7 +107,7 @@ describe('a course on a real Moodle', () => {
     });
 
     it('keeps the work of a reopened and of a suspended student', async () => {
-      await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      copyGradedLab1(course, clock);
       await course.gradeReal(1, 'lab1-after-reopen.zip', 'lab1-worksheet-3-reopened.csv');
       const graded = currentGrades(course.open()).grades.filter(({total}) => total === 8);
       expect(graded.map(({student}) => student?.name)).to.include('Max Berger')
@@ -115,7 +118,7 @@ describe('a course on a real Moodle', () => {
     });
 
     it('names the profile\'s time zone, and a mark that somebody else has set', async () => {
-      await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      copyGradedLab1(course, clock);
       await course.reportReal(1, 'lab1-worksheet-teacher-new-york.csv');
       expect(course.readStatus()).to.include('the time zone in your Moodle profile')
         .and.to.include('Ada Lindqvist (ada@uni.example): 7.00 -> 8 in lab 1');
@@ -139,7 +142,7 @@ describe('a course on a real Moodle', () => {
     it('lists "Default group" for that lab only, whichever lab was graded last', async () => {
       const listLabs = (): readonly string[] =>
         course.readStatus().match(/(?<=all get its points in )lab \d/g) ?? [];
-      await course.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      copyGradedLab1(course, clock);
       await course.gradeReal(2, 'lab2-groups.zip', 'lab2-worksheet-1.csv');
       expect(listLabs()).to.deep.equal(['lab 2']);
       await course.gradeReal(1, 'lab1-after-reopen.zip', 'lab1-worksheet-3-reopened.csv');

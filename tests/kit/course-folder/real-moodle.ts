@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
@@ -17,7 +18,7 @@ import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab} from '../grade/run/made-grades';
 import {readLines} from './platform-models';
 import {fullStatusLines} from './status-text';
-import {gradeWithFake, printedBy, SAYING_YES, TrialCourse} from './trial-course';
+import {gradeWithFake, printedBy, SAYING_YES, tickOnEachLook, TrialCourse} from './trial-course';
 
 const REAL_FOLDER = path.join(__dirname, 'moodle-4.5.6');
 
@@ -85,6 +86,33 @@ export class MoodleCourse extends TrialCourse {
   readStatus(): string {
     return fullStatusLines(this.open()).join(' ').replace(/\s+/g, ' ');
   }
+}
+
+/**
+ * Adds hooks that grade lab1-folders.zip once for the suite, at this time.
+ * Returns a function that brings a new course and its fake clock to the end of that grading.
+ */
+export function useGradedLab1(
+  now: string,
+): (course: MoodleCourse, clock: sinon.SinonFakeTimers) => void {
+  let graded: MoodleCourse;
+  let endedAtMs: number;
+  before(async () => {
+    const clock = tickOnEachLook(now);
+    graded = new MoodleCourse();
+    try {
+      await graded.gradeReal(1, 'lab1-folders.zip', 'lab1-worksheet-1.csv');
+      endedAtMs = clock.now;
+    } finally {
+      sinon.restore();
+    }
+  });
+  after(() => graded.remove());
+
+  return (course, clock) => {
+    fs.cpSync(graded.folder, course.folder, {recursive: true, preserveTimestamps: true});
+    clock.setSystemTime(endedAtMs);
+  };
 }
 
 /** An upload lost points if it lacks a file of its lab, or has the skeleton's unwritten tests. */
