@@ -20,6 +20,7 @@ import {DEFAULT_CAP} from '../../../harness/scenario/points';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {flotilla} from '../cli/run-flotilla';
+import {shortGrading} from '../grade/run/short-grading';
 import {writeFiles} from '../submission/drawn-skeleton';
 import {expectQuoted, runInTerminal, splitWords} from './terminal-session';
 
@@ -134,8 +135,10 @@ describe('the tutorial', () => {
     expect(handedIn.out).to.match(/Lab 1 log +8 of 8\n$/).and.include('count: skeleton/notes.md');
     fs.renameSync(at('hand-in.zip'), at('s4.zip'));
 
+    // The tutorial's grading has run the control, so this one has all tests and steps except that.
+    const allTests = readGrade('s1').labs[0]!.scenarios.map(({name}) => name);
     const graded = flotilla(['course', 'grade', '1', at('s4.zip'), '--at', '2026-01-16 12:00',
-      '--course', at('tutorial/course')]);
+      '--course', at('tutorial/course')], {...shortGrading(...allTests), ALL_STEPS: '1'});
     expect(graded.code, graded.err).to.equal(0);
     const {total, typeErrors} = readGrade('s4');
     expect([total, typeErrors]).to.deep.equal([8, []]);

@@ -7,6 +7,7 @@ import {root} from '../../../harness/host/register.js';
 import {doubtsAboutOwnTests} from '../../../harness/instructor/commands/run-checks';
 import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
 import {findLab} from '../../../harness/scenario/labs';
+import {shortGrading} from '../grade/run/short-grading';
 import {fullStatus} from './status-text';
 import {dueOn, TrialCourse} from './trial-course';
 
@@ -68,7 +69,7 @@ describe('a course with tests of its own', () => {
     const {status, stderr} = spawnSync(process.execPath, [
       path.join(root, 'harness/cli/flotilla.js'), 'grade', 'lab1', '--lab', '1', '--file-times',
       '--policy', 'course/course.json',
-    ], {cwd: trial.root, encoding: 'utf8'});
+    ], {cwd: trial.root, encoding: 'utf8', env: {...process.env, ...shortGrading('course-two')}});
     expect(stderr).to.include(FAILED).and.include('add --anyway');
     expect(status).to.equal(2);
   });
