@@ -16,11 +16,14 @@ import {staffReplayCommand} from '../../../harness/instructor/reports/staff-repl
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {edit, flotilla} from '../cli/run-flotilla';
+import {shortGrading} from '../grade/run/short-grading';
 import {skipBecause} from '../skip';
 import {printedBy, TrialCourse} from './trial-course';
 
 const engine = require('../../../harness/instructor/grader/engine/grade-submission') as
   typeof import('../../../harness/instructor/grader/engine/grade-submission');
+const runChecks = require('../../../harness/instructor/commands/run-checks') as
+  typeof import('../../../harness/instructor/commands/run-checks');
 
 const OWN_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from '../../1-log/log-script';
@@ -61,6 +64,13 @@ describe('course replay', () => {
       ({submissions, run}) => gradeClass(submissions, {...run, scenarios})));
   }
 
+  /** Leaves out types, confirming, and the reference's run, which own-tests.long.spec.ts tries. */
+  function gradeBriefly(lab: number, scenarios: readonly string[]): Promise<string> {
+    sinon.replace(runChecks, 'checkRun', () => Promise.resolve([]));
+    sinon.replace(process, 'env', {...process.env, ...shortGrading(...scenarios)});
+    return grade(lab, scenarios).finally(() => sinon.restore());
+  }
+
   async function replay(request: ReplayRequest): Promise<Replayed> {
     const inThisProcess = sinon.spy(InProcessHost.prototype, 'newBox');
     const journal = trial.read('results/journal.jsonl');
@@ -97,7 +107,7 @@ describe('course replay', () => {
       submit('lab1/s103', files);
       submit('lab1/s104', ['log.ts']);
       trial.write('lab1/s104/tests/log.test.ts', 'it(\'checks nothing\', () => {});\n');
-      await grade(1, ['late-2', 'course-two', 'own-tests']);
+      await gradeBriefly(1, ['late-2', 'course-two', 'own-tests']);
     });
 
     it('fails with the command of the staff page, which plain replay points to', () => {
