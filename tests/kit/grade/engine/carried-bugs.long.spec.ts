@@ -19,6 +19,7 @@ const OPTIONS = {
   labs: [findLab('4')],
   policy: {...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''}},
   only: ['array-out', 'own-term-1', 'figure-8-d', 'one-away'],
+  skips: ['confirming'] as const,
 };
 const COUNTS_ANY_TERM: Edit =
   ['commit.ts', ' && state.log.termAt(index) === state.currentTerm', ''];
@@ -93,7 +94,8 @@ describe('the feedback on lab 4', () => {
         throw Object.assign(new Error(loot), fields, {parts: fields});
       }`];
     const verdicts = {folder: grader.newFolder(), rooms: 'a kit'};
-    const grade = await grader.grade(solutionWith(OLD_BUG, smuggling), {...OPTIONS, verdicts});
+    const grade =
+      await grader.grade(solutionWith(OLD_BUG, smuggling), {...OPTIONS, verdicts, skips: []});
     const cache = fs.readdirSync(verdicts.folder, {recursive: true, encoding: 'utf8'})
       .filter(name => name.endsWith('.jsonl'))
       .map(name => fs.readFileSync(path.join(verdicts.folder, name), 'utf8')).join('');

@@ -40,9 +40,11 @@ const SHARES_ARRAY: Edit =
 const POLICY = {...DEFAULT_POLICY, seeds: 2, hiddenSeeds: {count: 0, secret: ''}};
 const LAB_6_AFTER_5: Options = {
   labs: [findLab('5'), findLab('6')], policy: POLICY, only: ['up-to-date-9', 'explored-timing'],
+  skips: ['confirming'],
 };
 const LAB_5_AFTER_1: Options = {
   labs: [findLab('1'), findLab('5')], policy: POLICY, only: ['array-out', 'varied', 'up-to-date-9'],
+  skips: ['confirming'],
 };
 
 function solutionWith(grader: SuiteGrader, ...edits: readonly Edit[]): string {
@@ -112,7 +114,7 @@ describe('a failure after a broken earlier lab', () => {
   });
 
   describe('that passes when it is finished', () => {
-    const options = {...LAB_6_AFTER_5, only: [...LAB_6_AFTER_5.only!, 'speed']};
+    const options = {...LAB_6_AFTER_5, only: [...LAB_6_AFTER_5.only!, 'speed'], skips: []};
     const failure =
       new LabFailure({kind: 'progress', rule: 'gets-there-in-time', claim: 'No leader.'});
 
@@ -140,7 +142,7 @@ describe('a failure after a broken earlier lab', () => {
     it('is reported to the staff if that pass is not confirmed', async () => {
       const verdicts = {folder: grader.newFolder(), rooms: 'a kit'};
       failFirstRuns(2);
-      await grader.grade(cured, {...options, verdicts});
+      await grader.grade(cured, {...options, verdicts, skips: ['confirming']});
       const difference = {box: 'S1', inputNumber: 1, death: {message: 'gone'}} as Difference;
       sinon.stub(confirming, 'confirm').resolves(new Map([['6-speed-s1', difference]]));
       const policy = {...POLICY, standIns: false};

@@ -11,6 +11,7 @@ import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {casesToTest} from '../../full-size';
 import {suiteGrader} from './suite-grader';
+import type {Skips} from './suite-grader';
 
 const ONE_SEED: Policy = {...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''}};
 const TESTS = [
@@ -43,9 +44,10 @@ describe('a submission whose files the kit replaces', () => {
 
   async function gradeLabs(
     folder: string, labs: readonly number[], policy: Partial<Policy> = {},
+    skips: Skips = ['fix first'],
   ): Promise<readonly LabGrade[]> {
     const options = {labs: labs.map(String).map(findLab), policy: {...ONE_SEED, ...policy}};
-    return (await grader.grade(folder, {...options, only: TESTS})).labs;
+    return (await grader.grade(folder, {...options, only: TESTS, skips})).labs;
   }
 
   function verdictsIn(lab: LabGrade | undefined): readonly string[] {
@@ -89,7 +91,8 @@ describe('a submission whose files the kit replaces', () => {
       const folder = solutionOf([7]);
       edit(folder, 'log.ts', text => text.replace(line, ''));
       const options = {labs: labs.map(findLab), policy: ONE_SEED, only: ['append', 'discard-8']};
-      const lab = (await grader.grade(folder, options)).labs.at(-1)!;
+      const skips = ['confirming', 'fix first'] as const;
+      const lab = (await grader.grade(folder, {...options, skips})).labs.at(-1)!;
       expect(lab).to.include({lab: 7, counted: 'own', standInPoints: null});
       expect(lab.scenarios.find(({name}) => name === 'discard-8')?.verdict).to.equal('failed');
       return lab;
@@ -134,7 +137,7 @@ describe('a submission whose files the kit replaces', () => {
     const folder = solutionOf([3], [2]);
     breakTerms(folder);
 
-    const [lab] = await gradeLabs(folder, [3], {labs: {2: {points: 0}}});
+    const [lab] = await gradeLabs(folder, [3], {labs: {2: {points: 0}}}, ['confirming']);
 
     expect(lab).to.include({counted: 'own', standInPoints: null});
     expect(lab?.fixFirst?.place).to.include('skeleton/terms.ts');

@@ -6,6 +6,8 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import sinon from 'sinon';
+import {safeFeedback} from '../../../../harness/instructor/grader/engine/failure-feedback';
 import {findIn} from '../../../../harness/instructor/grader/engine/grade-submission';
 import type {
   GradingOptions, SandboxOptions,
@@ -17,13 +19,23 @@ import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import type {Grade} from '../../../../harness/instructor/model/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
+const confirming = require('../../../../harness/instructor/grader/engine/confirm') as
+  typeof import('../../../../harness/instructor/grader/engine/confirm');
+
+/** A grading leaves out these steps. Confirming starts up to seven processes. */
+export type Skips = readonly ('confirming' | 'fix first')[];
+
+interface SuiteOptions extends Pick<
+  GradingOptions,
+  'labs' | 'policy' | 'only' | 'verdicts' | 'order' | 'hasOneSeed' | 'wrapServedTests'
+> {
+  readonly skips?: Skips;
+}
+
 export interface SuiteGrader {
   /** Makes an empty folder for a submission. It is removed after the suite. */
   newFolder(): string;
-  grade(
-    folder: string,
-    options: Pick<GradingOptions, 'labs' | 'policy' | 'only' | 'verdicts' | 'order' | 'hasOneSeed'>,
-  ): Promise<Grade>;
+  grade(folder: string, options: SuiteOptions): Promise<Grade>;
 }
 
 /** Call it inside a `describe`, because it adds hooks. */
@@ -42,10 +54,14 @@ export function suiteGrader(limits: Pick<SandboxOptions, 'atMost'> = {}): SuiteG
   });
   return {
     newFolder: () => fs.mkdtempSync(path.join(workFolder, 'handed-in-')),
-    grade: async (folder, options) => {
+    grade: async (folder, {skips = [], ...options}) => {
+      const stubs = sinon.createSandbox();
+      if (skips.includes('confirming')) stubs.stub(confirming, 'confirm').resolves(new Map());
+      if (skips.includes('fix first')) stubs.stub(safeFeedback, 'functionToFix').resolves();
       const submission = {name: 'kim', path: folder};
       const found = await kept.use(sandbox =>
-        findIn(sandbox, submission, {...options, workFolder, sandbox: {require: false}}));
+        findIn(sandbox, submission, {...options, workFolder, sandbox: {require: false}}))
+        .finally(() => stubs.restore());
       return gradeAlone(found, submission, options);
     },
   };

@@ -1,6 +1,7 @@
 /** An ungraded lab runs without the student's own tests, and no result shows a difference. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {onOneBrokenImplementation} from '../../../../harness/instructor/grader/control-tests';
 import type {LabGrade} from '../../../../harness/instructor/model/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
@@ -41,8 +42,11 @@ describe('an earlier lab that is not graded', () => {
     folder: string, lab: string, options: Partial<Parameters<typeof grader.grade>[1]> = {},
   ): Promise<{readonly grade: LabGrade; readonly ran: readonly string[]}> {
     const spy = sinon.spy(runs, 'runSeed');
-    const {labs} = await grader.grade(folder,
-      {labs: [findLab(lab)], policy: POLICY, only: TESTS, hasOneSeed: true, ...options});
+    const {labs} = await grader.grade(folder, {
+      labs: [findLab(lab)], policy: POLICY, only: TESTS, hasOneSeed: true,
+      // Her test refuses the correct logs already, and each broken log would cost a process.
+      wrapServedTests: onOneBrokenImplementation, ...options,
+    });
     spy.restore();
     return {grade: labs[0]!, ran: spy.args.map(([{name}]) => name)};
   }

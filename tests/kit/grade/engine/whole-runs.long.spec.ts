@@ -77,7 +77,8 @@ describe('a run on stand-ins', () => {
       const pairs = edits.filter(([name]) => name === file).map(([, ...pair]) => pair);
       writeFilesInto(folder, [[file, editedText(readKitFile(`reference/${file}`), pairs, file)]]);
     }
-    return (await grader.grade(folder, {labs, policy: ONE_SEED, only})).labs[0]!;
+    const options = {labs, policy: ONE_SEED, only, skips: ['fix first']} as const;
+    return (await grader.grade(folder, options)).labs[0]!;
   }
 
   function gradeWithMembers(

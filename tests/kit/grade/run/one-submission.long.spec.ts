@@ -15,7 +15,7 @@ import type {Policy} from '../../../../harness/instructor/model/policy';
 import {allLabs, coreLabs, findLab} from '../../../../harness/scenario/labs';
 import {bySize, oneOfEachKind} from '../../full-size';
 import {suiteGrader} from '../engine/suite-grader';
-import type {SuiteGrader} from '../engine/suite-grader';
+import type {Skips, SuiteGrader} from '../engine/suite-grader';
 
 /** What a student changed in the reference: `find` stands once in the file. */
 interface Change {
@@ -57,10 +57,10 @@ function sampleScenarios(labs: readonly number[]): readonly string[] {
 }
 
 async function gradeChanged(
-  grader: SuiteGrader, {from, changes, labs, only, hiddenShare = 0}: {
+  grader: SuiteGrader, {from, changes, labs, only, hiddenShare = 0, skips = []}: {
     readonly from?: 'reference' | 'skeleton'; readonly changes: readonly Change[];
     readonly labs: readonly number[]; readonly only: readonly string[];
-    readonly hiddenShare?: number;
+    readonly hiddenShare?: number; readonly skips?: Skips;
   },
 ): Promise<Grade> {
   const submission = grader.newFolder();
@@ -75,7 +75,7 @@ async function gradeChanged(
     fs.writeFileSync(path.join(submission, file), text.replace(find, () => replace));
   }
   return grader.grade(submission, {
-    labs: allLabs().filter(({number}) => labs.includes(number)), only,
+    labs: allLabs().filter(({number}) => labs.includes(number)), only, skips,
     policy: {...DEFAULT_POLICY, ...SEEDS, hiddenShare, labs: {11: {points: 12}, 13: {points: 14}}},
   });
 }
@@ -150,11 +150,12 @@ describe('the grade of a submission', () => {
 
   for (const {elective, only, ofRaft, ofElective} of ELECTIVES_ON_RAFT) {
     it(`loses points in lab ${elective} for its own mistakes, and none for its Raft`, async () => {
-      for (const [change, counted, share] of [
-        [ofRaft, 'stand-ins', 1], [ofElective, 'own', 0],
+      for (const [change, counted, share, skips] of [
+        [ofRaft, 'stand-ins', 1, ['fix first']],
+        [ofElective, 'own', 0, ['fix first', 'confirming']],
       ] as const) {
         const {labs: [lab]} = await gradeChanged(grader, {
-          from: 'reference', changes: [change], labs: [elective], only,
+          from: 'reference', changes: [change], labs: [elective], only, skips,
         });
         expect(lab).to.include({counted, points: share * lab!.scenarios[0]!.pointsMost});
         expect(lab!.ownPoints).to.equal(0);
