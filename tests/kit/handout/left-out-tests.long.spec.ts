@@ -2,9 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import sinon from 'sinon';
 import {root} from '../../../harness/host/register.js';
-import {FixFirstByLab} from '../../../harness/instructor/grader/engine/fix-first-by-lab';
 import {choose, filesOf} from '../../../harness/instructor/handout/choice';
 import {copyFiles} from '../../../harness/instructor/handout/copy-files';
 import {solvedFile} from '../../../harness/instructor/handout/finished-files';
@@ -41,7 +39,8 @@ describe('lab 13 in a course without lab 7', () => {
       ...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''},
       labs: Object.fromEntries(points),
     };
-    return (await grader.grade(folder, {labs: [findLab('13')], policy})).labs[0]!;
+    const grade = await grader.grade(folder, {labs: [findLab('13')], policy, skips: ['fix first']});
+    return grade.labs[0]!;
   }
 
   for (const labs of ['1-6,13', '1-5,13', '13']) {
@@ -84,10 +83,8 @@ describe('lab 13 in a course without lab 7', () => {
     const folder = solve('13', grader.newFolder());
     const file = path.join(folder, 'members/quorum.ts');
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('> voters.', '>= voters.'));
-    // The function to fix first changes no verdict, and takes many runs to find.
-    const search = sinon.stub(FixFirstByLab.prototype, 'search').resolves();
 
-    const {scenarios, points} = await gradeLab13('13', folder).finally(() => search.restore());
+    const {scenarios, points} = await gradeLab13('13', folder);
 
     const failed = scenarios.filter(({verdict}) => verdict !== 'passed');
     expect([...new Set(failed.map(({part}) => part))]).to.deep.equal(['a']);

@@ -42,12 +42,15 @@ export interface SuiteGrader {
 export function suiteGrader(limits: Pick<SandboxOptions, 'atMost'> = {}): SuiteGrader {
   const kept = new KeptSandbox(() => findSandbox({slot: 0, ...limits}));
   const {typeErrors} = Stage.prototype;
+  const stubs = sinon.createSandbox();
   let workFolder = '';
   before(() => {
     workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-engine-'));
     Stage.prototype.typeErrors = () => Promise.resolve([]);
   });
   after(async () => {
+    // A grading that has hung still has its stubs, and later spec files share this process.
+    stubs.restore();
     Stage.prototype.typeErrors = typeErrors;
     await kept.close();
     removeFolder(workFolder);
@@ -55,7 +58,6 @@ export function suiteGrader(limits: Pick<SandboxOptions, 'atMost'> = {}): SuiteG
   return {
     newFolder: () => fs.mkdtempSync(path.join(workFolder, 'handed-in-')),
     grade: async (folder, {skips = [], ...options}) => {
-      const stubs = sinon.createSandbox();
       if (skips.includes('confirming')) stubs.stub(confirming, 'confirm').resolves(new Map());
       if (skips.includes('fix first')) stubs.stub(safeFeedback, 'functionToFix').resolves();
       const submission = {name: 'kim', path: folder};
