@@ -7,6 +7,7 @@ import {confirmItems} from '../../../harness/instructor/commands/course-confirm'
 import {addCourseFolderCommands} from '../../../harness/instructor/commands/course-folder-commands';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {summarizeItems} from '../../../harness/instructor/reports/items/item-lines';
 import {ITEM_KINDS} from '../../../harness/instructor/reports/items/kinds';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
@@ -127,6 +128,13 @@ describe('course status', () => {
     expect(lines.filter(line => measure(line) > 100 || line.includes('\u001b'))).to.deep.equal([]);
     expect(status()).to.include('and 29 more');
     expect(status('no-zero').replace(/\s/g, '')).to.include(names[0]).and.include('(t29)');
+  });
+
+  it('keeps two columns apart whose titles differ only where they are cut', () => {
+    const items = [1, 2].map(part => ({
+      kind: 'unmarked', labs: [], about: [], text: '', topic: `${'Oral exam '.repeat(9)}${part}`,
+    } as const));
+    expect(summarizeItems(items, () => '')).to.have.length(2);
   });
 
   it('advises no regrade of files that the course lacks', async () => {

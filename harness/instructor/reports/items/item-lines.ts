@@ -22,7 +22,9 @@ const NAMES_MARGIN = ' '.repeat(6);
 
 /** Returns each headline once, with its next command and a line with the names that fit. */
 export function summarizeItems(items: readonly Item[], name: NameSubject): readonly string[] {
-  return [...Map.groupBy(items, writeFirstLine)].flatMap(([line, alike]) => {
+  const groups = Map.groupBy(items, item => `${writeHeadline(item)} ${findNextCommand(item)}`);
+  return [...groups.values()].flatMap(alike => {
+    const line = writeFirstLine(alike[0]!);
     const about = alike.flatMap(item => item.about);
     const names = fitNames(about.map(name), STATUS_COLUMNS - NAMES_MARGIN.length);
     return names === '' ? [line] : [line, NAMES_MARGIN + names];
@@ -31,10 +33,13 @@ export function summarizeItems(items: readonly Item[], name: NameSubject): reado
 
 function writeFirstLine(item: Item): string {
   const command = findNextCommand(item);
-  const headline = `  [${item.kind}] ${headlineOf(item)}${describePlace(item)}`;
-  const start = cutToColumns(headline, STATUS_COLUMNS - command.length - 2);
+  const start = cutToColumns(writeHeadline(item), STATUS_COLUMNS - command.length - 2);
   const column = Math.min(COMMAND_COLUMN, STATUS_COLUMNS - command.length);
   return start + ' '.repeat(Math.max(2, column - countColumns(start))) + command;
+}
+
+function writeHeadline(item: Item): string {
+  return `  [${item.kind}] ${headlineOf(item)}${describePlace(item)}`;
 }
 
 /** Other items are listed under their labs. */
