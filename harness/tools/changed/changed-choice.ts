@@ -19,7 +19,8 @@ import {listChangedFiles} from './changed-files';
 import {checksWholeTree} from './declared-links';
 import {takeNearest} from './spec-budget';
 
-const FOR_LABS = ['subject', 'program', 'step', 'id', 'seed', 'seeds', 'trace', 'watch'] as const;
+export const FOR_LABS =
+  ['subject', 'program', 'step', 'id', 'seed', 'seeds', 'trace', 'watch'] as const;
 const MAX_REASONS = 8;
 
 /** @throws WrongUse */
@@ -27,7 +28,7 @@ export function chooseChanged(words: readonly string[], options: TestOptions): C
   if (words.length > 0) {
     throw new WrongUse(`--changed chooses the tests itself: leave out "${words[0]}"`);
   }
-  refuseLabOptions('--changed', options);
+  refuseOptions('--changed', FOR_LABS, options);
   const commit = typeof options.changed === 'string' ? options.changed : undefined;
   const changed = listChangedFiles(root, commit);
   if (changed.length > 0) return chooseForFiles(changed, options);
@@ -35,9 +36,11 @@ export function chooseChanged(words: readonly string[], options: TestOptions): C
   return {files: [], lines: [`Nothing has changed since ${since}, so no test runs.`]};
 }
 
-/** @throws WrongUse if an option is only for the labs' tests. */
-export function refuseLabOptions(usage: string, options: TestOptions): void {
-  const other = FOR_LABS.find(name => (options[name] ?? false) !== false);
+/** @throws WrongUse if one of the named options is given. */
+export function refuseOptions(
+  usage: string, names: readonly (keyof TestOptions)[], options: TestOptions,
+): void {
+  const other = names.find(name => (options[name] ?? false) !== false);
   if (other !== undefined) throw new WrongUse(`${usage} does not work with --${other}`);
 }
 

@@ -10,7 +10,7 @@ import type {TestOptions} from '../../runner/test-options';
 import {counted} from '../../world/text-layout';
 import {AffectedSpecs, DISTANCE} from './affected-specs';
 import type {SpecGroup} from './affected-specs';
-import {listSpecs, refuseLabOptions} from './changed-choice';
+import {FOR_LABS, listSpecs, refuseOptions} from './changed-choice';
 
 /**
  * The lines include the long specs, because most commands have no others.
@@ -19,7 +19,7 @@ import {listSpecs, refuseLabOptions} from './changed-choice';
 export function describeSpecsOfSources(
   files: readonly KitPath[], options: TestOptions = {},
 ): readonly string[] {
-  refuseLabOptions('--list with a source file', options);
+  refuseOptions('--list with a source file', [...FOR_LABS, 'grep', 'rest'], options);
   const affectedSpecs = new AffectedSpecs(listSpecs({all: true}));
   return files.flatMap(file => describeGroups(file, affectedSpecs.by(file)));
 }

@@ -77,10 +77,12 @@ describe('test --changed', () => {
     expect(refused.status).to.equal(2);
   });
 
-  it('shares its refusal of an option for labs with that list', () => {
-    const {status, stderr} = test('--list', HELPER, '--step', '2');
-    expect(stderr).to.match(/^.*--list with a source file does not work with --step\n$/);
-    expect(status).to.equal(2);
+  it('is not needed to refuse an option that such a list would ignore', () => {
+    for (const option of ['--step', '--grep']) {
+      const {status, stderr} = test('--list', HELPER, option, '2');
+      expect(stderr).to.match(/^.*source file does not work.*\n$/).and.include(option);
+      expect(status).to.equal(2);
+    }
   });
 
   it('counts an untracked file, and both names of a renamed one', () => {
