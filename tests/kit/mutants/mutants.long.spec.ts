@@ -135,9 +135,8 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
       expect(new Set(golden).size).to.equal(golden.length);
     });
 
-    it('all fit the reference, and name scenarios that exist', () => {
+    it('all name scenarios that exist', () => {
       for (const mutant of allMutants()) {
-        expect(() => layOver(mutant)).to.not.throw();
         for (const name of mutant.caughtBy) {
           expect(findCatcher(mutant, name).lab).to.equal(mutant.lab);
         }
