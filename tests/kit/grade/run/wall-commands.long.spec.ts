@@ -202,7 +202,7 @@ describe('commands under Deno', () => {
     run('course new raft --zone UTC');
     editJson('raft/course.json', {labs: LABS});
     run(`course grade 12 class --course raft --anyway --only pat ${DENO}`);
-    expect(run('course status --course raft').out).to.match(/\[not-graded\].*\n +pat$/m);
+    expect(run('course status --course raft').out).to.match(/\[not-graded\].*\n +ada, pat$/m);
     expect(run('course regrade --course raft').out).to.include(NOT_GRADED)
       .and.not.include('up to date');
     expect(run('course withdraw pat 12 --course raft').out)
