@@ -78,8 +78,8 @@ describe('test --changed', () => {
   });
 
   it('is not needed to refuse an option that such a list would ignore', () => {
-    for (const option of ['--step', '--grep']) {
-      const {status, stderr} = test('--list', HELPER, option, '2');
+    for (const [option, ...value] of [['--step', '2'], ['--grep', '2'], ['--rest']] as const) {
+      const {status, stderr} = test('--list', HELPER, option, ...value);
       expect(stderr).to.match(/^.*source file does not work.*\n$/).and.include(option);
       expect(status).to.equal(2);
     }
