@@ -48,8 +48,9 @@ export function suiteGrader(limits: Pick<SandboxOptions, 'atMost'> = {}): SuiteG
     workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-engine-'));
     Stage.prototype.typeErrors = () => Promise.resolve([]);
   });
+  // A grading that has hung still has its stubs, and later tests share this process.
+  afterEach(() => stubs.restore());
   after(async () => {
-    // A grading that has hung still has its stubs, and later spec files share this process.
     stubs.restore();
     Stage.prototype.typeErrors = typeErrors;
     await kept.close();
