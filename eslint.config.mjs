@@ -42,17 +42,17 @@ const BY_SYSTEM = [
   },
   {
     object: 'process', property: 'kill',
-    message: 'Use system/process-group.ts or kill-tree.ts: Windows has no groups and no signals.',
+    message: 'Use system/processes/: Windows has no groups and no signals.',
   },
 ];
 const WRITTEN_BY_SYSTEM = [
   {
     selector: 'Literal[value=/^SIG(STOP|CONT)$/]',
-    message: 'Use system/kill-tree.ts: Windows cannot halt a process.',
+    message: 'Use system/processes/kill-tree.ts: Windows cannot halt a process.',
   },
   {
     selector: 'Property[key.name="detached"]',
-    message: 'Use IN_GROUP of system/process-group.ts: Windows has no groups.',
+    message: 'Use IN_GROUP of system/processes/process-group.ts: Windows has no groups.',
   },
   {
     // Selectors are matched from right to left, so the costly :has() is seldom tried.
@@ -163,10 +163,11 @@ const BLOCKS = [
     rules: {'flotilla/no-default-export': 'error', 'flotilla/typed-require': 'error'},
   },
   {
-    ignores: [...SUBMISSIONS, 'harness/{cli,report}/**'],
+    ignores: [...SUBMISSIONS, 'harness/{cli,feedback/report}/**'],
     rules: {
       'no-restricted-globals': ['error', {
-        globals: [{name: 'console', message: 'Only harness/report/ and harness/cli/ print.'}],
+        globals: [{name: 'console',
+          message: 'Only harness/feedback/report/ and harness/cli/ print.'}],
         checkGlobalObject: true, globalObjects: ['global'],
       }],
     },
@@ -182,7 +183,7 @@ const BLOCKS = [
       '{labs,reference,skeleton}/**', LAB_TESTS,
       'harness/{cluster,protocols/raft/checks,raft,scenario,world}/**',
     ],
-    ignores: SUBMISSIONS,
+    ignores: [...SUBMISSIONS, 'harness/scenario/{programs,rules,stories}/**'],
     rules: {'flotilla/server-words': 'error'},
   },
   {

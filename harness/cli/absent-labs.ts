@@ -5,7 +5,7 @@
  * Hides: that package.json of a copy keeps all words that name them.
  * Read next: scenario/labs.ts.
  */
-import {copySettings} from '../scenario/course';
+import {copySettings} from '../scenario/course/course';
 import {absentFiles, allLabs, folderOf} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
 

@@ -4,12 +4,12 @@
  * Each release lists the ids of its files in .release.json, so the check needs no git, and an
  * update brings the new ids with it.
  * Promises: line ends, added files, pages, editors' settings and added tools cause no warning.
- * Read next: instructor/handout/release-record.ts, which writes the list.
+ * Read next: handout/release-record.ts, which writes the list.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
-import {isCourseCopy} from '../scenario/course';
+import {isCourseCopy} from '../scenario/course/course';
 import {listFilesDeep} from '../system/folder-entries';
 import {decodeSavedText} from '../system/saved-text';
 import {FILE_MANAGER_FILES} from '../system/source-names';

@@ -3,26 +3,26 @@
  *
  * Promises: "every crash was tried" is said only if that is so. Exit 0 if no run failed and every
  * goal was reached; else 1. The same code and numbers give the same runs on every machine.
- * Read next: scenario/explored-runs.ts; report/explore-words.ts.
+ * Read next: scenario/reruns/explored-runs.ts; feedback/report/explore-words.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
-import {Watchdog} from '../host/watchdog';
-import {tidy} from '../report/look';
-import type {Look} from '../report/look';
-import {notWrittenYet} from '../report/not-written';
-import {quoteOwnCode} from '../report/own-code';
-import {renderFailure} from '../report/render-failure';
+import {Watchdog} from '../host/limits/watchdog';
+import {tidy} from '../feedback/report/look';
+import type {Look} from '../feedback/report/look';
+import {notWrittenYet} from '../feedback/report/not-written';
+import {quoteOwnCode} from '../feedback/failure/own-code';
+import {renderFailure} from '../feedback/failure/render-failure';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {exploreRuns} from '../scenario/explored-runs';
-import type {ExploredRuns} from '../scenario/explored-runs';
+import {exploreRuns} from '../scenario/reruns/explored-runs';
+import type {ExploredRuns} from '../scenario/reruns/explored-runs';
 import {headingOf} from '../scenario/outcome';
 import {partNamed} from '../scenario/labs';
 import type {Subject} from '../scenario/subject';
-import {progressOfRuns, runsInWords} from '../report/explore-runs-words';
-import type {AskedRuns} from '../report/explore-runs-words';
+import {progressOfRuns, runsInWords} from '../feedback/report/explore-runs-words';
+import type {AskedRuns} from '../feedback/report/explore-runs-words';
 import {print} from './leave';
 import {watched} from './search-progress';
-import {TraceWriter} from '../runner/trace-writer';
+import {TraceWriter} from '../runner/replay/trace-writer';
 
 export interface RunsSearch {
   readonly definitions: readonly ScenarioDefinition[];

@@ -5,21 +5,21 @@
  * Promises: "every schedule was tried" is said only if that is so, with the bounds. Exit 0 if no
  * rule broke in what was looked at, and every goal was reached; else 1. The same code and bounds
  * give the same numbers on every machine.
- * Read next: scenario/explored-lab.ts; report/explore-words.ts.
+ * Read next: scenario/reruns/explored-lab.ts; feedback/report/explore-words.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
-import {Watchdog} from '../host/watchdog';
-import {tidy} from '../report/look';
-import type {Look} from '../report/look';
-import {notWrittenYet} from '../report/not-written';
-import {output} from '../report/output';
-import {quoteOwnCode} from '../report/own-code';
-import {renderFailure} from '../report/render-failure';
-import type {FailureOptions} from '../report/render-failure';
-import {LabSearch} from '../scenario/explored-lab';
-import type {ExploreLab, FoundStory} from '../scenario/explored-lab';
+import {Watchdog} from '../host/limits/watchdog';
+import {tidy} from '../feedback/report/look';
+import type {Look} from '../feedback/report/look';
+import {notWrittenYet} from '../feedback/report/not-written';
+import {output} from '../feedback/report/output';
+import {quoteOwnCode} from '../feedback/failure/own-code';
+import {renderFailure} from '../feedback/failure/render-failure';
+import type {FailureOptions} from '../feedback/failure/render-failure';
+import {LabSearch} from '../scenario/reruns/explored-lab';
+import type {ExploreLab, FoundStory} from '../scenario/reruns/explored-lab';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {repeatedScenariosOf} from '../scenario/explored-runs';
+import {repeatedScenariosOf} from '../scenario/reruns/explored-runs';
 import {allLabs, elects, findNamed, folderOf, isSearched} from '../scenario/labs';
 import type {Lab, NamedLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
@@ -28,13 +28,15 @@ import type {Subject} from '../scenario/subject';
 import {RUNS_MOST} from '../search/crash-points';
 import {refuseAbsentLabs} from './absent-labs';
 import {isPassed, searchRuns} from './explore-runs';
-import type {AskedRuns} from '../report/explore-runs-words';
-import {boundsInWords, endInWords, progressInWords, storyInWords} from '../report/explore-words';
+import type {AskedRuns} from '../feedback/report/explore-runs-words';
+import {
+  boundsInWords, endInWords, progressInWords, storyInWords,
+} from '../feedback/report/explore-words';
 import {leave, print} from './leave';
 import {wholeNumber} from './options';
 import {watched} from './search-progress';
-import {keepStory} from '../runner/story-file';
-import {TraceWriter} from '../runner/trace-writer';
+import {keepStory} from '../runner/replay/story-file';
+import {TraceWriter} from '../runner/replay/trace-writer';
 import {WrongUse} from '../system/wrong-use';
 
 export interface ExploreOptions {

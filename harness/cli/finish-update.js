@@ -5,7 +5,7 @@
  * folder of their own, with a list of the files that releases have dropped.
  * Promises: no file of `skeleton/` is overwritten, and no file that a student changed is removed.
  * This file is JavaScript because it runs before the kit's packages are looked for.
- * Read next: instructor/handout/copy-zip.ts, which writes such a zip.
+ * Read next: handout/copy-zip.ts, which writes such a zip.
  */
 'use strict';
 const crypto = require('node:crypto');

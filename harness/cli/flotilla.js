@@ -10,7 +10,7 @@ if (typeof require === 'undefined') {
 }
 require('../host/node-version.js').refuseOldNode();
 // Linux drops a signal to a container's first process unless that process has a handler.
-if (process.pid === 1) require('../system/exit-on-signals.js').exitOnSignals();
+if (process.pid === 1) require('../system/processes/exit-on-signals.js').exitOnSignals();
 const root = require('node:path').resolve(__dirname, '../..');
 for (const line of require('./finish-update.js').finishUpdate(root)) {
   require('node:fs').writeSync(2, `${line}\n`);

@@ -3,33 +3,33 @@
  *
  * Promises: the zip is written before any test runs, so nobody has to wait at a deadline. Exit 0
  * means that the zip is there, whatever the points.
- * Read next: submission/hand-in-zip.ts; runner/home-points.ts.
+ * Read next: runner/submission/hand-in-zip.ts; runner/home-points.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {userFolder} from '../host/folders.js';
 import {inlineLittle} from '../host/inline-little';
 import {root} from '../host/register.js';
-import {languageLine, listOtherSources, versionWarnings} from '../programs/home-language';
-import {gradedLanguage} from '../programs/own-language';
-import {codeReader} from '../report/code-quote';
-import {findLoadErrors, loadReportLines} from '../report/load-report';
-import {chooseLook, tidy} from '../report/look';
-import type {Look} from '../report/look';
+import {languageLine, listOtherSources, versionWarnings} from '../scenario/programs/home-language';
+import {gradedLanguage} from '../scenario/programs/own-language';
+import {codeReader} from '../feedback/failure/code-quote';
+import {findLoadErrors, loadReportLines} from '../feedback/report/load-report';
+import {chooseLook, tidy} from '../feedback/report/look';
+import type {Look} from '../feedback/report/look';
 import {HandInProgress} from '../runner/hand-in-progress';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
 import type {ProgressStore} from '../runner/progress-store';
-import {isCourseCopy, percent} from '../scenario/course';
+import {isCourseCopy, percent} from '../scenario/course/course';
 import {allLabs, findGraded, usualLabs} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
-import {stepGainInWords} from '../scenario/step-point-words';
+import {stepGainInWords} from '../scenario/course/step-point-words';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
-import type {GradedTexts} from '../submission/checksum';
-import {packHandIn} from '../submission/hand-in-zip';
-import {RECEIPT_FILE} from '../submission/zip-format';
+import type {GradedTexts} from '../runner/submission/checksum';
+import {packHandIn} from '../runner/submission/hand-in-zip';
+import {RECEIPT_FILE} from '../runner/submission/zip-format';
 import {statsOf} from '../system/folder-entries';
 import {rename} from '../system/held-files.js';
 import {testCommandHere} from '../system/npm-test';

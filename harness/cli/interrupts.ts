@@ -3,7 +3,7 @@
  *
  * Promises: one Ctrl-C is one, even where it arrives twice: the terminal signals every process, and
  * npm hands on what it gets.
- * Read next: runtime/cluster-command.ts.
+ * Read next: extras/real-cluster/cluster-command.ts.
  */
 const SAME_WITHIN_MS = 500;
 

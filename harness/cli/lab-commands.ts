@@ -7,7 +7,7 @@ import {Option} from 'commander';
 import type {Command} from 'commander';
 import {TEST_OPTIONS} from '../runner/test-options';
 import type {TestOptionRow} from '../runner/test-options';
-import {isSelfStudy} from '../scenario/course';
+import {isSelfStudy} from '../scenario/course/course';
 import {testCommandHere} from '../system/npm-test';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
 import {collect} from './options';

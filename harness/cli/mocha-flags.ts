@@ -8,7 +8,7 @@
 import {Command} from 'commander';
 import type {Option} from 'commander';
 import fs from 'node:fs';
-import type {MochaChoice} from '../runner/mocha-session';
+import type {MochaChoice} from '../runner/mocha/mocha-session';
 import type {TestOptions} from '../runner/test-options';
 import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';

@@ -75,7 +75,8 @@ export function withProgramFor(
 ): Subject {
   if (named === undefined && !labs.some(lab => lab.isFromScratch === true)) return subject;
   const {expectLabsOfPrograms, withOwnProgram} =
-    require('../programs/home-program') as typeof import('../programs/home-program');
+    require('../scenario/programs/home-program') as
+      typeof import('../scenario/programs/home-program');
   if (named !== undefined) expectLabsOfPrograms(labs, named);
   return withOwnProgram(subject, named);
 }

@@ -2,16 +2,16 @@
  * Decides what `flotilla replay last` does, from the note of the subject's last run.
  *
  * Promises: a replay changes no note, so the command can be repeated until the tests run again.
- * Read next: runner/last-run.ts; replay.ts.
+ * Read next: runner/replay/last-run.ts; replay.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Standing} from '../progress/standing';
-import {output} from '../report/output';
-import {findShrunkFile, readLastRun} from '../runner/last-run';
-import type {FailedScenario, FailedUnitTest, PassedRun} from '../runner/last-run';
+import type {Standing} from '../feedback/progress/standing';
+import {output} from '../feedback/report/output';
+import {findShrunkFile, readLastRun} from '../runner/replay/last-run';
+import type {FailedScenario, FailedUnitTest, PassedRun} from '../runner/replay/last-run';
 import {ProgressStore} from '../runner/progress-store';
-import type {ReplayOptions} from '../runner/replayed-run';
+import type {ReplayOptions} from '../runner/replay/replayed-run';
 import {findLastRunFile, runTests} from '../runner/test-run';
 import {registry} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';

@@ -3,12 +3,12 @@
  *
  * Promises: says whether the subject's code is still what it was when the token was printed: the
  * same code gives the same run, changed code the same faults in a new run.
- * Read next: runner/replayed-run.ts; replay-last.ts; scenario/token.ts.
+ * Read next: runner/replay/replayed-run.ts; replay-last.ts; scenario/token.ts.
  */
-import {Watchdog} from '../host/watchdog';
-import {warnOfStaleBuild} from '../programs/stale-build';
-import {output} from '../report/output';
-import {isInCourse} from '../scenario/course-tests';
+import {Watchdog} from '../host/limits/watchdog';
+import {warnOfStaleBuild} from '../scenario/programs/stale-build';
+import {output} from '../feedback/report/output';
+import {isInCourse} from '../scenario/course/course-tests';
 import {loadDiagnosis} from '../scenario/diagnosis';
 import {findLab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
@@ -19,10 +19,10 @@ import {escapeControls} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave, print} from './leave';
 import {hostFor, noticeSlowTests} from '../runner/subject-host';
-import {DirectReplay} from '../runner/direct-replay';
-import {printReplay, readReplay, replayedScenario} from '../runner/replayed-run';
-import type {Replay, ReplayOptions, RunLook, ScenarioReplay} from '../runner/replayed-run';
-import {sparedBy} from '../runner/token-run';
+import {DirectReplay} from '../runner/replay/direct-replay';
+import {printReplay, readReplay, replayedScenario} from '../runner/replay/replayed-run';
+import type {Replay, ReplayOptions, RunLook, ScenarioReplay} from '../runner/replay/replayed-run';
+import {sparedBy} from '../runner/replay/token-run';
 import {withProgramFor} from './options';
 import type {ChosenReplay} from './replay-last';
 

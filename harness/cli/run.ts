@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../host/register.js';
-import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
+import {refuseStoredHandIns} from '../scenario/course/stored-hand-ins';
 import {findSubject} from '../scenario/subject';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';

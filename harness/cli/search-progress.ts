@@ -3,7 +3,7 @@
  *
  * Read next: explore.ts.
  */
-import {PLAIN, tidy} from '../report/look';
+import {PLAIN, tidy} from '../feedback/report/look';
 import {progress} from '../system/progress';
 import {EXIT} from './exit-codes';
 import {Interrupts} from './interrupts';

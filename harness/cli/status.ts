@@ -2,14 +2,14 @@
  * `flotilla status`, and `flotilla` alone: shows where a student is, and runs no test.
  * `--way` changes between the short way and the full order.
  *
- * Read next: progress/progress-lines.ts.
+ * Read next: feedback/progress/progress-lines.ts.
  */
-import {overviewLines} from '../progress/progress-lines';
-import {chosenWayLines} from '../progress/way-lines';
-import {tidy} from '../report/look';
-import {output} from '../report/output';
+import {overviewLines} from '../feedback/progress/progress-lines';
+import {chosenWayLines} from '../feedback/progress/way-lines';
+import {tidy} from '../feedback/report/look';
+import {output} from '../feedback/report/output';
 import {ProgressStore, isKitSolution} from '../runner/progress-store';
-import {isCourseCopy} from '../scenario/course';
+import {isCourseCopy} from '../scenario/course/course';
 import {findSubject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {WrongUse} from '../system/wrong-use';

@@ -3,9 +3,9 @@
  *
  * Promises: a job in the background goes on, because it reads nothing until it is in front again.
  * The terminal stays as it is: it shows what is typed, and a Ctrl-C reaches all processes.
- * Read next: runtime/cluster-command.ts, which takes such lines.
+ * Read next: extras/real-cluster/cluster-command.ts, which takes such lines.
  */
-import {isInForeground, onMoved} from '../system/foreground';
+import {isInForeground, onMoved} from '../system/processes/foreground';
 
 /** @param take gets each line without its end, and without blanks around it. */
 export function hearTypedLines(take: (line: string) => void): void {

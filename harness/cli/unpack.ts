@@ -4,24 +4,24 @@
  *
  * Promises: no text is lost. Files that would change are first saved in a zip of their own, which
  * the same command brings back. The grader could mistake loose copies for the submission.
- * Read next: submission/take-zip.ts.
+ * Read next: runner/submission/take-zip.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {kitBuild} from '../parts/build';
-import {languageLine} from '../programs/home-language';
-import {STARTER_LANGUAGES} from '../programs/languages';
-import {findProgramLab, gradedLanguage} from '../programs/own-language';
-import {isStarterName, readStarterFiles} from '../programs/starter-files';
+import {languageLine} from '../scenario/programs/home-language';
+import {STARTER_LANGUAGES} from '../scenario/programs/languages';
+import {findProgramLab, gradedLanguage} from '../scenario/programs/own-language';
+import {isStarterName, readStarterFiles} from '../scenario/programs/starter-files';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
-import {checksumOf, submissionDigest} from '../submission/checksum';
-import {gradedText} from '../submission/file-rule';
-import {Refused} from '../submission/intake/refused';
-import {takeZip} from '../submission/take-zip';
-import type {TakenZip} from '../submission/take-zip';
-import {zipHandIn} from '../submission/zip-format';
+import {checksumOf, submissionDigest} from '../runner/submission/checksum';
+import {gradedText} from '../runner/submission/file-rule';
+import {Refused} from '../runner/submission/intake/refused';
+import {takeZip} from '../runner/submission/take-zip';
+import type {TakenZip} from '../runner/submission/take-zip';
+import {zipHandIn} from '../runner/submission/zip-format';
 import {BytesOnDisk} from '../system/bytes-on-disk';
 import {statsOf} from '../system/folder-entries';
 import {testCommandHere} from '../system/npm-test';

@@ -6,7 +6,7 @@
  * Read next: finish-update.js, for updates by zip.
  */
 import {root} from '../host/register.js';
-import {releaseNamedBy} from '../scenario/release-notes';
+import {releaseNamedBy} from '../scenario/course/release-notes';
 import {progress} from '../system/progress';
 import {runUserGit} from '../system/user-git';
 import {WrongUse} from '../system/wrong-use';

@@ -8,8 +8,8 @@
 import fs from 'node:fs';
 import {isOfPackage} from '../host/of-package';
 import {stackMapper} from '../host/register.js';
-import {USUAL_TERMINAL_ROWS} from '../report/look';
-import {output} from '../report/output';
+import {USUAL_TERMINAL_ROWS} from '../feedback/report/look';
+import {output} from '../feedback/report/output';
 import type {LastRun} from '../runner/test-run';
 import {progress} from '../system/progress';
 import {explain} from './main';

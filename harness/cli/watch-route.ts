@@ -6,8 +6,8 @@
  * The ending of the short way stays on the screen until the next save.
  * Read next: watch-process.ts.
  */
-import type {Step, Unit} from '../progress/units';
-import {isAtEndOfShortWay} from '../progress/way-progress';
+import type {Step, Unit} from '../feedback/progress/units';
+import {isAtEndOfShortWay} from '../feedback/progress/way-progress';
 import {ProgressStore, isKitSolution} from '../runner/progress-store';
 import type {RunProgress} from '../runner/run-progress';
 import {findSubject} from '../scenario/subject';

@@ -8,7 +8,7 @@
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
-import {output} from '../report/output';
+import {output} from '../feedback/report/output';
 import type {Subject} from '../scenario/subject';
 import {FolderWatch} from '../system/folder-watch';
 import type {TestOptions} from '../runner/test-options';

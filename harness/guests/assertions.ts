@@ -3,7 +3,7 @@
  *
  * Promises: it loads none of those packages, and runs in a box too. A message has no frame of a
  * stack and no source of a test, and it is the same on every version of Node.js.
- * Read next: scenario/failed-assertion.ts; direct/direct-guest.ts; scenario/mocha-bridge.ts.
+ * Read next: scenario/errors/failed-assertion.ts; direct/direct-guest.ts; scenario/mocha-bridge.ts.
  */
 import {isOfPackage} from '../host/of-package';
 import {parseStack} from '../host/stack-frames';

@@ -5,7 +5,7 @@
  * process is halted. So the clock is read at short ticks, and a long gap counts as one tick.
  * Work that blocks this thread looks the same. Another process should not pay for that work,
  * because its answer cannot be heard meanwhile. A limit on this thread's code needs `readCpuMs`.
- * Read next: deadline.ts.
+ * Read next: process/deadline.ts.
  */
 
 export const TICK_MS = 100;

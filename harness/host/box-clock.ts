@@ -6,13 +6,14 @@
  * when it has come (`fireOne`); one call fires one timer, so microtasks are drained between two.
  * As in Node.js, a timeout takes 1 ms at least; only setImmediate is due at the instant it is set.
  * Timers fire by deadline, and then in the order in which they were set. Delays are rounded down.
- * Read next: fake-timers.ts; environment.ts, which hands the functions to the program.
+ * Read next: globals/fake-timers.ts; globals/environment.ts, which hands the functions to the
+ * program.
  */
 import type {Clock, TimerId} from '@sinonjs/fake-timers';
-import {createFakeClock, peekNextTimer} from './fake-timers';
-import {OldTickers} from './old-tickers';
-import type {Lease} from './old-tickers';
-import {TimerChains} from './timer-chains';
+import {createFakeClock, peekNextTimer} from './globals/fake-timers';
+import {OldTickers} from './globals/old-tickers';
+import type {Lease} from './globals/old-tickers';
+import {TimerChains} from './globals/timer-chains';
 
 /** A chain of timers without delay this long is a storm. */
 const STORM_LENGTH = 1_000;

@@ -12,18 +12,18 @@
 import {dataLength} from './box';
 import type {BootInput, BoxSpec, Effect, Fault, Input, WireText, WrongCall} from './box';
 import {BoxClock} from './box-clock';
-import {definitionLine} from './definition-line';
-import {environmentOf, seededRandom} from './environment';
+import {definitionLine} from './loading/definition-line';
+import {environmentOf, seededRandom} from './globals/environment';
 import {cleanStacks, faultAt, faultOf, loopFault, studentFrames} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
 import {NotJson, showArgument, toWire} from './json';
 import type {Json} from './json';
-import type {LoadingBox, ModuleLoader} from './module-loader';
-import {OLD_TICKERS_MAX} from './old-tickers';
+import type {LoadingBox, ModuleLoader} from './loading/module-loader';
+import {OLD_TICKERS_MAX} from './globals/old-tickers';
 import {byteLength} from './surroundings';
-import {CHAINS_MOST} from './timer-chains';
-import type {SlowInput} from './watchdog';
-import {WorkLimit} from './work-limit';
+import {CHAINS_MOST} from './globals/timer-chains';
+import type {SlowInput} from './limits/watchdog';
+import {WorkLimit} from './limits/work-limit';
 
 /**
  * More effects of one input are a flood, which stops the box. Prints must change no verdict, so

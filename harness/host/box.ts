@@ -4,11 +4,12 @@
  * Promises: a box never acts by itself and knows no time but its own `nowMs`. The same inputs give
  * the same effects on every host. Effects are ordered, so a crash may cut the list after any of
  * them. Everything that crosses is plain data; what student code made is JSON text, made once.
- * Read next: in-process-host.ts, process-host.ts (the two hosts), world/world.ts (who drives them).
+ * Read next: in-process-host.ts, process/process-host.ts (the two hosts), world/world.ts (who
+ * drives them).
  */
-import type {Original} from './added-members';
+import type {Original} from './loading/added-members';
 import type {DelayReport} from './reported-delays';
-import type {FewTurns} from './work-limit';
+import type {FewTurns} from './limits/work-limit';
 
 export type BoxId = string;
 

@@ -7,15 +7,15 @@
  */
 import {KitDamaged} from './box';
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
-import {definitionLine, sourcesOfModule} from './definition-line';
+import {definitionLine, sourcesOfModule} from './loading/definition-line';
 import type {ContractError} from './guest';
-import {isSolutionName} from './joined-exports';
-import {LoadRefused} from './load-refusals';
+import {isSolutionName} from './loading/joined-exports';
+import {LoadRefused} from './loading/load-refusals';
 import {isStackLine, parseFrame, parseStack, withoutCompilerHelpers} from './stack-frames';
 import type {StackFrame} from './stack-frames';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';
-import type {ExceededLimit} from './work-limit';
+import type {ExceededLimit} from './limits/work-limit';
 
 const FRAMES_SHOWN = 5;
 /** Characters of an error's message that are shown. */

@@ -4,18 +4,19 @@
  * Promises: inputs are run one after the other, each to the end of its microtasks. `_tickCallback`
  * drains them at once, but only from a macrotask; it is tried at every start, and where it does
  * nothing each input is followed by a hop through the event loop, slower, with the same trace.
- * Read next: work-limit.ts (inputs that never end), process-host.ts (the same in another process).
+ * Read next: limits/work-limit.ts (inputs that never end), process/process-host.ts (the same in
+ * another process).
  */
 import {describeSlowness} from './box';
 import type {BatchEffects, BoxInput, Effect, WireText} from './box';
 import {BoxRunner} from './box-runner';
 import type {Json} from './json';
-import {ModuleLoader} from './module-loader';
-import type {Patch} from './module-loader';
+import {ModuleLoader} from './loading/module-loader';
+import type {Patch} from './loading/module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
-import {rejections} from './rejections';
+import {rejections} from './globals/rejections';
 import {eventLoop, variables} from './surroundings';
-import type {Guard} from './watchdog';
+import type {Guard} from './limits/watchdog';
 
 const tickCallback = eventLoop.drain;
 const hop = (): Promise<void> => new Promise(resolve => eventLoop.later(resolve));

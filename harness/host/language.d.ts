@@ -1,7 +1,7 @@
 /**
  * Declares the built-ins of the language that Node.js 26 has and TypeScript 6 does not know.
  *
- * Read next: scenario/type-check.ts.
+ * Read next: scenario/errors/type-check.ts.
  */
 
 interface IteratorConstructor {

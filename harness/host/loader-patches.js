@@ -5,7 +5,7 @@
  * stack, and this file adds no frame to a stack.
  * Promises: it loads in the grader's sandbox, and under Deno.
  * This file is JavaScript because register.js needs it before anything can compile TypeScript.
- * Read next: instructor/grader/sandbox/deno-inside.js, which locks Deno's loader.
+ * Read next: grade/sandbox/deno-inside.js, which locks Deno's loader.
  */
 'use strict';
 const Module = require('node:module');

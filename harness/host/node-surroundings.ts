@@ -74,7 +74,8 @@ function compileToRun(file: string): string {
 const eventLoop = Object.freeze<EventLoop>({
   drain: (process as {_tickCallback?: () => void})._tickCallback?.bind(process),
   later: setImmediate,
-  startWatchdog: () => (require('./watchdog') as typeof import('./watchdog')).Watchdog.start(),
+  startWatchdog: () => (require('./limits/watchdog') as
+    typeof import('./limits/watchdog')).Watchdog.start(),
   watchIdle(listener) {
     // Node.js emits the event again only if the loop has had new work.
     const wakeUp = (): void => { setImmediate(listener); };

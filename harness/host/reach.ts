@@ -3,7 +3,8 @@
  *
  * Promises: the code does the same with and without it. A statement belongs to the function or
  * method that holds it at the top of its file; functions within that one are part of it.
- * Read next: instrumenter/statement-marks.ts, which makes the marks; diagnosis/ranking/evidence.ts.
+ * Read next: instrumenter/statement-marks.ts, which makes the marks;
+ * feedback/diagnosis/ranking/evidence.ts.
  */
 import type {Host} from './box';
 import type {Probe} from './instrumenter/insertion';

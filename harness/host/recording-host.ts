@@ -2,7 +2,7 @@
  * Keeps what each box of one world was given and did, so that it can be fed the same again.
  *
  * Promises: changes nothing: inputs go on, and effects come back, as they are.
- * Read next: instructor/grader/engine/confirm.ts, which feeds them again.
+ * Read next: grade/engine/confirm.ts, which feeds them again.
  */
 import type {BatchEffects, BoxInput, BoxSpec, Effect, Host, Input} from './box';
 

@@ -3,7 +3,8 @@
  *
  * Promises: a program reports delays only in answer to an input that asks for them. Only the
  * experiments of a report ask, so no world and no grader ever sees these data.
- * Read next: programs/delay-fields.ts, which reads them; runner/delay-watching-host.ts, which asks.
+ * Read next: scenario/programs/delay-fields.ts, which reads them;
+ * runner/experiments/delay-watching-host.ts, which asks.
  */
 
 export interface DelayRequest {

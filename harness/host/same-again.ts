@@ -2,7 +2,7 @@
  * Feeds recorded inputs to a host again, and finds the first effect that differs.
  *
  * Promises: a box learns its inputs in bounded chunks, in order.
- * Read next: recording-host.ts; instructor/grader/engine/confirm.ts and programs/home-host.ts,
+ * Read next: recording-host.ts; grade/engine/confirm.ts and scenario/programs/home-host.ts,
  * which ask.
  */
 import {HostDied} from './box';

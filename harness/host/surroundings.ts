@@ -2,12 +2,12 @@
  * The seam: everything that the simulator and the labs' tests need besides the language.
  *
  * Code that the site runs imports these names, and nothing of Node.js. The site's bundle has
- * site/engine/worker-surroundings.ts in place of node-surroundings.ts.
- * Read next: node-surroundings.ts; report/output.ts, the same for a run's output.
+ * extras/site/engine/worker-surroundings.ts in place of node-surroundings.ts.
+ * Read next: node-surroundings.ts; feedback/report/output.ts, the same for a run's output.
  */
 import type nodePath from 'node:path';
 import {surroundings} from './node-surroundings';
-import type {Guard} from './watchdog';
+import type {Guard} from './limits/watchdog';
 
 export interface Files {
   isFile(place: string): boolean;

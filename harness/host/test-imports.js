@@ -3,7 +3,7 @@
  *
  * Such a name is undefined, so the test may fail correct code. It may also do no harm, so nothing
  * is refused here. A student's files and their exports are never looked at.
- * Read next: scenario/test-control.ts, which asks after a failure.
+ * Read next: scenario/errors/test-control.ts, which asks after a failure.
  */
 'use strict';
 const Module = require('node:module');

@@ -3,7 +3,7 @@
  *
  * Promises: a clone, an installed package and a students' copy of the same sources name the same
  * build, on every system.
- * Read next: instructor/grader/kit-digest.ts, which covers only the files that decide verdicts.
+ * Read next: gradebook/grading/kit-digest.ts, which covers only the files that decide verdicts.
  */
 import {hexDigest} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';

@@ -60,8 +60,8 @@ export interface Part {
 
 /**
  * An elective is a part without declaring anything: it owns the folders with its name in
- * `harness/guests/`, `harness/protocols/` and `harness/runtime/`, except one with its own
- * `part.ts`. Its `lab.ts` may add to that.
+ * `harness/guests/`, `harness/protocols/` and `harness/extras/real-cluster/`, except one with its
+ * own `part.ts`. Its `lab.ts` may add to that.
  */
 export type ElectivePart =
   Partial<Pick<Part, 'needs' | 'addCommands' | 'packages' | 'nondeterministic'>>;

@@ -1,7 +1,7 @@
 /**
  * The files of the kit that a submission sees in the grader's sandbox, as the parts declare them.
  *
- * Read next: instructor/grader/sandbox/guest-package.ts, which packs them.
+ * Read next: grade/sandbox/guest-package.ts, which packs them.
  */
 import {allParts} from './all-parts';
 import type {KitPath} from './declaration';

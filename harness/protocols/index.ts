@@ -3,8 +3,8 @@
  *
  * Read next: raft/index.ts; docs/own-lab.md.
  */
-import {StoryReader} from '../stories/story';
-import type {AnyAct, Story} from '../stories/story';
+import {StoryReader} from '../scenario/stories/story';
+import type {AnyAct, Story} from '../scenario/stories/story';
 import {raft} from './raft';
 
 export {raft as usual};

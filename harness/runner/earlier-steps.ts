@@ -5,22 +5,22 @@
  * edited. Other labs run only their short tests. A test that is left out stays marked as changed.
  * A step that was never done runs only until a test shows that it is still open.
  * An endless loop ends the tests of its unit. Later units still run, because they may not reach it.
- * Read next: step-code.ts, which decides what has changed; run-progress.ts.
+ * Read next: feedback/progress/step-code.ts, which decides what has changed; run-progress.ts.
  */
-import type {CurrentTest, Standing} from '../progress/standing';
-import type {Unit} from '../progress/units';
-import {output} from '../report/output';
-import {SHORT_EVENTS} from '../scenario/bounded-runs';
+import type {CurrentTest, Standing} from '../feedback/progress/standing';
+import type {Unit} from '../feedback/progress/units';
+import {output} from '../feedback/report/output';
+import {SHORT_EVENTS} from '../scenario/reruns/bounded-runs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {LoopGuard} from '../scenario/first-tries';
-import {endedInLoop, waitedForLoop} from '../scenario/loops';
+import {endedInLoop, waitedForLoop} from '../scenario/errors/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {subjectFiles} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
-import {listWorkFiles} from './step-code';
+import {listWorkFiles} from '../feedback/progress/step-code';
 
 /** A lab with so many failures would fail its later labs too, and can make them very slow. */
 const FAILURES_MAX = 20;

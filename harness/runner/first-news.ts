@@ -6,11 +6,11 @@
  * and names the one that would be problem 1 among them.
  * Read next: turns.ts, which keeps these results until their turn.
  */
-import type {LabReport} from '../report/lab-report';
-import {verdictKey} from '../report/since-last-run';
-import type {Verdicts} from '../report/since-last-run';
+import type {LabReport} from '../feedback/report/lab-report';
+import {verdictKey} from '../feedback/report/since-last-run';
+import type {Verdicts} from '../feedback/report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {isCostly} from '../scenario/loops';
+import {isCostly} from '../scenario/errors/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 
 /** The first failure waits for this many events of other tests, which is a fraction of a second. */
@@ -83,6 +83,7 @@ async function runFurther(
 }
 
 function worstFailure(results: readonly ScenarioResult[]): ScenarioResult {
-  const {findProblems} = require('../report/problems') as typeof import('../report/problems');
+  const {findProblems} = require('../feedback/report/problems') as
+    typeof import('../feedback/report/problems');
   return findProblems(results)[0]!.failures[0];
 }

@@ -7,23 +7,23 @@
  * Read next: home-points.ts; run-progress.ts.
  */
 import {inMacrotask} from '../host/macrotask';
-import {listChangesForTest} from '../progress/records';
-import {findStepNumber} from '../progress/units';
-import type {Unit} from '../progress/units';
-import {isPostponedTest} from '../progress/ways';
-import {PLAIN} from '../report/look';
-import {fullTitleOf} from '../report/scenario-list';
+import {listChangesForTest} from '../feedback/progress/records';
+import {findStepNumber} from '../feedback/progress/units';
+import type {Unit} from '../feedback/progress/units';
+import {isPostponedTest} from '../feedback/progress/ways';
+import {PLAIN} from '../feedback/report/look';
+import {fullTitleOf} from '../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {listUsedFiles} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
-import {endedInLoop, endedInTimeout} from '../scenario/loops';
+import {endedInLoop, endedInTimeout} from '../scenario/errors/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
-import {checkTypes} from '../scenario/type-check';
-import type {TypeError} from '../scenario/type-check';
+import {checkTypes} from '../scenario/errors/type-check';
+import type {TypeError} from '../scenario/errors/type-check';
 import type {ProgressStore} from './progress-store';
 import {RunProgress} from './run-progress';
 

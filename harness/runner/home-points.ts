@@ -2,36 +2,39 @@
  * Runs the public tests on the files of a hand-in, and counts their points without a report.
  *
  * The tests run on a copy of the graded files. So a file that the zip lacks is missed here, too.
- * Read next: hand-in-progress.ts; mocha-tests.ts, which runs the same scenarios with a report.
+ * Read next: hand-in-progress.ts; mocha/mocha-tests.ts, which runs the same scenarios with a
+ * report.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
-import {Watchdog} from '../host/watchdog';
-import {sumPoints} from '../progress/standing';
-import {findStepNumber} from '../progress/units';
-import {isPostponedTest, isSkippedStep} from '../progress/ways';
-import {fullTitleOf} from '../report/scenario-list';
+import {Watchdog} from '../host/limits/watchdog';
+import {sumPoints} from '../feedback/progress/standing';
+import {findStepNumber} from '../feedback/progress/units';
+import {isPostponedTest, isSkippedStep} from '../feedback/progress/ways';
+import {fullTitleOf} from '../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {buildProgram} from '../programs/home-build';
-import {startProgramHost} from '../programs/home-program';
-import {gradedLanguage} from '../programs/own-language';
-import {canLoseData, capAtHome, listStepGainsAtHome, pointsAtHome} from '../scenario/home-score';
+import {buildProgram} from '../scenario/programs/home-build';
+import {startProgramHost} from '../scenario/programs/home-program';
+import {gradedLanguage} from '../scenario/programs/own-language';
+import {
+  canLoseData, capAtHome, listStepGainsAtHome, pointsAtHome,
+} from '../scenario/course/home-score';
 import type {NamedLab} from '../scenario/labs';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {roundPoints} from '../scenario/points';
 import type {StepGain} from '../scenario/points';
 import {registry} from '../scenario/registry';
-import {RepeatedLoop} from '../scenario/repeated-loop';
+import {RepeatedLoop} from '../scenario/errors/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
-import {checkTypes} from '../scenario/type-check';
-import type {GradedTexts} from '../submission/checksum';
-import {LAB_FILES} from '../submission/file-rule';
-import {isRunning} from '../system/process-mark';
+import {checkTypes} from '../scenario/errors/type-check';
+import type {GradedTexts} from './submission/checksum';
+import {LAB_FILES} from './submission/file-rule';
+import {isRunning} from '../system/processes/process-mark';
 import {removeFolder} from '../system/remove-folder.js';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';

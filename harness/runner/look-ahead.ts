@@ -3,19 +3,20 @@
  *
  * A student may write a whole class at once, and then test its first step. Those tests also call
  * the methods of later steps, and fail if one of them does too much.
- * Read next: problem-order.ts; unselected-direct-tests.ts, for the earlier steps.
+ * Read next: experiments/problem-order.ts; feedback/progress/unselected-direct-tests.ts, for the
+ * earlier steps.
  */
 import type {ListedTest} from '../guests/direct/direct-types';
 import {kitModules} from '../host/surroundings';
-import {findStepNumber} from '../progress/units';
-import {fullTitleOf} from '../report/scenario-list';
+import {findStepNumber} from '../feedback/progress/units';
+import {fullTitleOf} from '../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {isCostly} from '../scenario/loops';
+import {isCostly} from '../scenario/errors/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
-import {failedAtOwnCheck, readUnitOf} from './test-steps';
+import {failedAtOwnCheck, readUnitOf} from '../feedback/progress/test-steps';
 
 interface FunctionTest {
   readonly definition: ScenarioDefinition;

@@ -1,12 +1,12 @@
 /**
  * The interface through which `flotilla test` uses the makers' tools. A students' copy lacks them.
  *
- * Read next: kit-report-run.ts; cli/test.ts.
+ * Read next: mocha/kit-report-run.ts; cli/test.ts.
  */
 import {loadService} from '../parts/all-parts';
 import type {KitPath} from '../parts/declaration';
 import {isKitFile} from '../parts/kit-files';
-import type {PlainTest} from '../report/plain-test';
+import type {PlainTest} from '../feedback/report/plain-test';
 import type {ChooseChanged, TestOptions} from './test-options';
 
 export interface MakersTools {

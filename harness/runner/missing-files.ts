@@ -4,10 +4,10 @@
  * Promises: refuses only what cannot start. A file may be gone that these tests do not use: one of
  * another lab, or one whose functions now stand elsewhere. A folder that --subject names, such as a
  * submission, is tested with what it has.
- * Read next: mocha-tests.ts.
+ * Read next: mocha/mocha-tests.ts.
  */
 import type {Host} from '../host/box';
-import {adviseOnMissingFile} from '../scenario/broken-file';
+import {adviseOnMissingFile} from '../scenario/errors/broken-file';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOf} from '../scenario/results';
 import type {Subject} from '../scenario/subject';

@@ -14,7 +14,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {allLabs, isLabName, specFilesOf, unknownLab, warmUp} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {nearestName} from '../scenario/nearest-name';
-import {refuseStoredHandIns} from '../scenario/stored-hand-ins';
+import {refuseStoredHandIns} from '../scenario/course/stored-hand-ins';
 import {computedOnce} from '../system/computed-once';
 import {isFolder} from '../system/held-files.js';
 import {isTestSource} from '../system/source-names';

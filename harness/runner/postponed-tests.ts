@@ -4,14 +4,14 @@
  * Nobody has to tell the kit that a skipped step is written. Its tests are tried in silence, and
  * they join the run if all of them pass. A step that has passed before always joins it.
  * Promises: a skipped lab or step that the learner has named is never postponed.
- * Read next: run-progress.ts; report/postponed-lines.ts.
+ * Read next: run-progress.ts; feedback/report/postponed-lines.ts.
  */
-import type {Standing} from '../progress/standing';
-import {findStepNumber} from '../progress/units';
-import type {Unit} from '../progress/units';
-import {isLabOnShortWay, isOnShortWay} from '../progress/ways';
-import type {PostponedTest} from '../report/postponed-lines';
-import {fullTitleOf} from '../report/scenario-list';
+import type {Standing} from '../feedback/progress/standing';
+import {findStepNumber} from '../feedback/progress/units';
+import type {Unit} from '../feedback/progress/units';
+import {isLabOnShortWay, isOnShortWay} from '../feedback/progress/ways';
+import type {PostponedTest} from '../feedback/report/postponed-lines';
+import {fullTitleOf} from '../feedback/report/scenario-list';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {LoopGuard} from '../scenario/first-tries';

@@ -12,7 +12,7 @@ import {absentFiles, allLabs, findNamed, isLabName, warmUp} from '../scenario/la
 import type {NamedLab} from '../scenario/labs';
 import {subjectFiles} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
-import {labWord} from '../stories/lab-words';
+import {labWord} from '../scenario/stories/lab-words';
 import {isProgramSource, isTestSource} from '../system/source-names';
 import {WrongUse} from '../system/wrong-use';
 import {KIT, namesTests} from './named-specs';

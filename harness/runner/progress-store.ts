@@ -2,32 +2,32 @@
  * Keeps the records of one subject's runs in build/progress/, a file for each unit.
  *
  * Promises: a damaged record counts as no run, and one that cannot be saved stops no test.
- * Read next: progress/records.ts; run-progress.ts.
+ * Read next: feedback/progress/records.ts; run-progress.ts.
  */
 import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
-import {nextOf} from '../progress/next';
-import type {Next} from '../progress/next';
-import {brokenStepLines, closingLines} from '../progress/progress-lines';
-import {DIGEST_LENGTH, KIT_TESTS, findCodesOfFiles} from '../progress/records';
-import type {DigestsByFile, UnitRecord} from '../progress/records';
-import {standingOf} from '../progress/standing';
-import type {Standing} from '../progress/standing';
-import {isFinale, unitsOf} from '../progress/units';
-import type {Unit} from '../progress/units';
-import {hasShortWay, isShortWayFinished} from '../progress/way-progress';
-import {LAST_LAB_OF_SHORT_WAY, isLabOnShortWay} from '../progress/ways';
-import type {WayName} from '../progress/ways';
-import type {Look} from '../report/look';
-import {copySettings, isCourseCopy, pointsInCourse} from '../scenario/course';
-import {scoringHere} from '../scenario/home-score';
+import {nextOf} from '../feedback/progress/next';
+import type {Next} from '../feedback/progress/next';
+import {brokenStepLines, closingLines} from '../feedback/progress/progress-lines';
+import {DIGEST_LENGTH, KIT_TESTS, findCodesOfFiles} from '../feedback/progress/records';
+import type {DigestsByFile, UnitRecord} from '../feedback/progress/records';
+import {standingOf} from '../feedback/progress/standing';
+import type {Standing} from '../feedback/progress/standing';
+import {isFinale, unitsOf} from '../feedback/progress/units';
+import type {Unit} from '../feedback/progress/units';
+import {hasShortWay, isShortWayFinished} from '../feedback/progress/way-progress';
+import {LAST_LAB_OF_SHORT_WAY, isLabOnShortWay} from '../feedback/progress/ways';
+import type {WayName} from '../feedback/progress/ways';
+import type {Look} from '../feedback/report/look';
+import {copySettings, isCourseCopy, pointsInCourse} from '../scenario/course/course';
+import {scoringHere} from '../scenario/course/home-score';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {defaultSubjectName, findReference, modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
-import {StepCode, digestProgramSteps, listWorkFiles} from './step-code';
-import type {CodesByStep} from './step-code';
+import {StepCode, digestProgramSteps, listWorkFiles} from '../feedback/progress/step-code';
+import type {CodesByStep} from '../feedback/progress/step-code';
 
 /** Its points are those of the spec files, because a course may change its own. */
 export interface StoredRecord extends UnitRecord {
@@ -188,7 +188,8 @@ export class ProgressStore {
     const hasWholeRaft = standings.some(({unit, state}) =>
       unit.lab.number === LAST_LAB_OF_SHORT_WAY && state === 'done');
     if (this.subject.name === 'reference' || (this.way === 'full' && !hasWholeRaft)) return closing;
-    const {wayLines} = require('../progress/way-lines') as typeof import('../progress/way-lines');
+    const {wayLines} = require('../feedback/progress/way-lines') as
+      typeof import('../feedback/progress/way-lines');
     return [...wayLines(standings, look, setting), ...closing];
   }
 
@@ -237,7 +238,8 @@ export class ProgressStore {
     if (lab.isFromScratch !== true) return undefined;
     if (findNamedProgram(record) !== undefined) return record.program;
     const {defaultLanguage, programFolder} =
-      require('../programs/own-language') as typeof import('../programs/own-language');
+      require('../scenario/programs/own-language') as
+        typeof import('../scenario/programs/own-language');
     if (defaultLanguage(this.subject, lab) === undefined) return undefined;
     return {folder: programFolder(this.subject, lab)};
   }
@@ -298,8 +300,9 @@ export function markUnbuiltSources(
 }
 
 /** Only lab 12's programs need it. */
-export function loadStaleBuild(): typeof import('../programs/stale-build') {
-  return require('../programs/stale-build') as typeof import('../programs/stale-build');
+export function loadStaleBuild(): typeof import('../scenario/programs/stale-build') {
+  return require('../scenario/programs/stale-build') as
+    typeof import('../scenario/programs/stale-build');
 }
 
 /** Records of earlier releases have no `namedProgram`, because every program was named then. */

@@ -4,35 +4,35 @@
  * Promises: files are digested before the run, so a save during it shows as a change.
  * Read next: progress-store.ts; earlier-steps.ts; cli/watch-route.ts.
  */
-import type {Next} from '../progress/next';
-import {placeOfNext, standingLine} from '../progress/progress-lines';
-import {findNewestRun, withRun} from '../progress/records';
-import type {DigestsByFile, TestRecord} from '../progress/records';
-import {standingOf} from '../progress/standing';
-import type {Standing} from '../progress/standing';
-import {findStepNumber, testsOfStep} from '../progress/units';
-import type {Unit} from '../progress/units';
+import type {Next} from '../feedback/progress/next';
+import {placeOfNext, standingLine} from '../feedback/progress/progress-lines';
+import {findNewestRun, withRun} from '../feedback/progress/records';
+import type {DigestsByFile, TestRecord} from '../feedback/progress/records';
+import {standingOf} from '../feedback/progress/standing';
+import type {Standing} from '../feedback/progress/standing';
+import {findStepNumber, testsOfStep} from '../feedback/progress/units';
+import type {Unit} from '../feedback/progress/units';
 import {
   describeWayLeft, staysInElective, isAtEndOfShortWay, isShortWayFinished, measureShortWay,
-} from '../progress/way-progress';
-import {tidy} from '../report/look';
-import type {Look} from '../report/look';
-import {fullTitleOf} from '../report/scenario-list';
+} from '../feedback/progress/way-progress';
+import {tidy} from '../feedback/report/look';
+import type {Look} from '../feedback/report/look';
+import {fullTitleOf} from '../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {canRunHere} from '../scenario/definition';
 import type {History} from '../scenario/diagnosis';
-import {canLoseData} from '../scenario/home-score';
+import {canLoseData} from '../scenario/course/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {subjectForLab} from '../scenario/subject';
 import type {ServerProgram} from '../scenario/subject';
-import type {TypeError} from '../scenario/type-check';
+import type {TypeError} from '../scenario/errors/type-check';
 import {WrongUse} from '../system/wrong-use';
 import type {Recheck} from './earlier-steps';
 import type {PostponedTests} from './postponed-tests';
 import {ProgressStore, isKitSolution, loadStaleBuild, markUnbuiltSources} from './progress-store';
 import type {StoredRecord} from './progress-store';
-import type {CodesByStep} from './step-code';
+import type {CodesByStep} from '../feedback/progress/step-code';
 import type {TestRun} from './test-run';
 
 type AskedRun = Pick<TestRun, 'named' | 'subject' | 'seeds' | 'options'> &
@@ -207,7 +207,8 @@ export class RunProgress {
     if (found === undefined || testsKitSolution(this.run)) return undefined;
     const [unit, {files}] = found;
     const step = findStepNumber(unit, fullTitleOf(failed));
-    const {readHistory} = require('./function-history') as typeof import('./function-history');
+    const {readHistory} = require('./experiments/function-history') as
+      typeof import('./experiments/function-history');
     return readHistory(store, {unit, step, files, isStepAsked: options.step !== undefined});
   }
 

@@ -1,22 +1,22 @@
 /**
  * Sets up a run of tests and its report, for a terminal or a browser.
  *
- * Read next: test-run.ts; turns.ts; run-explainer.ts.
+ * Read next: test-run.ts; turns.ts; experiments/run-explainer.ts.
  */
 import type {Host} from '../host/box';
 import {fileSystem, path, root} from '../host/surroundings';
-import type {Guard} from '../host/watchdog';
-import type {CodeReader} from '../report/code-quote';
-import type {ConsoleReportOptions} from '../report/console-report';
-import {output} from '../report/output';
-import {USUAL_TERMINAL_ROWS, paintFor} from '../report/look';
-import type {Look} from '../report/look';
-import {verdictsOf} from '../report/since-last-run';
+import type {Guard} from '../host/limits/watchdog';
+import type {CodeReader} from '../feedback/failure/code-quote';
+import type {ConsoleReportOptions} from '../feedback/report/console-report';
+import {output} from '../feedback/report/output';
+import {USUAL_TERMINAL_ROWS, paintFor} from '../feedback/report/look';
+import type {Look} from '../feedback/report/look';
+import {verdictsOf} from '../feedback/report/since-last-run';
 import {allLabs} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
-import {RerunBudget} from '../scenario/rerun-budget';
+import {RerunBudget} from '../scenario/reruns/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
 import {describeProgram} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
@@ -24,14 +24,14 @@ import {subjectOptions} from '../scenario/token';
 import {computedOnce} from '../system/computed-once';
 import {testCommandHere} from '../system/npm-test';
 import {shellOption, shellWord} from '../system/shell-option';
-import type {FinishedRun} from './explain-problems';
+import type {FinishedRun} from './experiments/explain-problems';
 import {MINE} from './own-scenarios';
-import type {RunningTests} from './run-explainer';
+import type {RunningTests} from './experiments/run-explainer';
 import {testsKitSolution} from './run-progress';
 import {WATCH_LINES, isSelection, isVerbose, isWholeStep} from './test-options';
 import type {TestOptions} from './test-options';
-import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
-import {isWarmUp, labWord} from '../stories/lab-words';
+import {TRACE_EVENTS_MAX, TraceWriter} from './replay/trace-writer';
+import {isWarmUp, labWord} from '../scenario/stories/lab-words';
 import {writeTestCommand} from '../system/test-command';
 import type {LastRun, TestRun} from './test-run';
 
@@ -66,7 +66,8 @@ function reportOptions(run: TestRun, tests: RunningTests): ConsoleReportOptions 
   const brief = !isVerbose(options);
   const signal = lastRun?.signal;
   const loadExplainer = computedOnce(() => {
-    const {RunExplainer} = require('./run-explainer') as typeof import('./run-explainer');
+    const {RunExplainer} = require('./experiments/run-explainer') as
+      typeof import('./experiments/run-explainer');
     return new RunExplainer(run, tests);
   });
   return {
@@ -117,7 +118,8 @@ function chooseScreen(run: TestRun): ConsoleReportOptions['screen'] {
 /** A run that passes quotes nothing, and need not load the reader. */
 function readerOnDemand(subject: Subject): CodeReader {
   const loadReader = computedOnce(() =>
-    (require('../report/own-code') as typeof import('../report/own-code')).ownCodeReader(subject));
+    (require('../feedback/failure/own-code') as
+      typeof import('../feedback/failure/own-code')).ownCodeReader(subject));
   return file => loadReader()(file);
 }
 
@@ -140,7 +142,8 @@ function writeStepCommand(result: ScenarioResult, run: TestRun): string | undefi
   }
   // A watch's screen asks for a save instead.
   if (lastRun !== undefined && output.isTerminal()) return undefined;
-  const {findStepRequest} = require('./test-steps') as typeof import('./test-steps');
+  const {findStepRequest} = require('../feedback/progress/test-steps') as
+    typeof import('../feedback/progress/test-steps');
   const request = findStepRequest(result);
   const options = subjectOptions(subject.named, subject.namedProgram);
   return request && testCommandHere({...request, options});

@@ -5,7 +5,7 @@
  */
 import {InProcessHost} from '../host/in-process-host';
 import {inlineLittle} from '../host/inline-little';
-import {Watchdog} from '../host/watchdog';
+import {Watchdog} from '../host/limits/watchdog';
 import {findLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';

@@ -5,11 +5,11 @@
  * same. A run that was stopped as a runaway counts as slow, however early that was. A flood of a
  * client does not, because its box stops after a few hundred requests in every test.
  * Promises: it counts events, never seconds. Short tests always run. Grading leaves out nothing.
- * Read next: turns.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
+ * Read next: turns.ts; scenario/errors/repeated-loop.ts, which does the same for an endless loop.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
-import {isClient} from '../scenario/fault-watch';
-import {isRunaway} from '../scenario/loops';
+import {isClient} from '../scenario/errors/fault-watch';
+import {isRunaway} from '../scenario/errors/loops';
 import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
 
@@ -38,7 +38,8 @@ export class SlowFailures {
     if (definition.options.isSearched === true) return true;
     // Most runs have no use for it.
     const {runIfShort} =
-      require('../scenario/bounded-runs') as typeof import('../scenario/bounded-runs');
+      require('../scenario/reruns/bounded-runs') as
+        typeof import('../scenario/reruns/bounded-runs');
     const {subject, host} = options;
     const run = {subject, host, seed: definition.seeds[0]!, skipsLongLife: true};
     return await runIfShort(definition, run) === undefined;

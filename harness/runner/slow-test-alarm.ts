@@ -3,7 +3,7 @@
  *
  * This runs in the watchdog's thread, because the test may never yield. V8's profiler samples the
  * main thread for a moment. Unlike a pause, a sample can fall inside a built-in function.
- * Read next: report/slow-notice.ts.
+ * Read next: feedback/report/slow-notice.ts.
  */
 import fs from 'node:fs';
 import type {Profiler} from 'node:inspector';
@@ -11,10 +11,10 @@ import path from 'node:path';
 import {isatty} from 'node:tty';
 import {fileURLToPath} from 'node:url';
 import {compile} from '../host/register.js';
-import {sourceLines} from '../host/source-scan';
-import type {RingingAlarm} from '../host/watchdog';
-import {describeSlowTest, findSlowestPlace} from '../report/slow-notice';
-import type {TimedPlace} from '../report/slow-notice';
+import {sourceLines} from '../host/loading/source-scan';
+import type {RingingAlarm} from '../host/limits/watchdog';
+import {describeSlowTest, findSlowestPlace} from '../feedback/report/slow-notice';
+import type {TimedPlace} from '../feedback/report/slow-notice';
 import type {WatchedTest} from '../scenario/registry';
 import {escapeControls, toAscii, wrap} from '../world/text-layout';
 

@@ -4,7 +4,7 @@
  * Without a lab's name the kit's own repository runs every public scenario of the core labs and the
  * kit's quick tests. Electives, tests that only grade, and those in files called `*.long.spec.ts`
  * run with `--all`, and where a title is looked for. `--rest` runs those alone.
- * Read next: named-specs.ts; mocha-tests.ts, which runs them.
+ * Read next: named-specs.ts; mocha/mocha-tests.ts, which runs them.
  */
 import fs from 'node:fs';
 import path from 'node:path';

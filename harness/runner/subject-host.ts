@@ -1,11 +1,11 @@
 /**
  * Starts the host in which a subject's servers run at home, and sets an alarm for slow tests.
  *
- * Read next: host/in-process-host.ts; programs/home-program.ts; slow-test-alarm.ts.
+ * Read next: host/in-process-host.ts; scenario/programs/home-program.ts; slow-test-alarm.ts.
  */
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
-import type {Watchdog} from '../host/watchdog';
+import type {Watchdog} from '../host/limits/watchdog';
 import {registry} from '../scenario/registry';
 import type {TestWatch} from '../scenario/registry';
 import type {Subject} from '../scenario/subject';
@@ -20,7 +20,8 @@ export async function hostFor(
   const inProcess = new InProcessHost({watchdog});
   if (program === undefined) return inProcess;
   const {startProgramHost} =
-    require('../programs/home-program') as typeof import('../programs/home-program');
+    require('../scenario/programs/home-program') as
+      typeof import('../scenario/programs/home-program');
   return startProgramHost(program, inProcess);
 }
 

@@ -1,10 +1,10 @@
 /**
  * `flotilla test --list`: the claims of labs and their points.
  *
- * Read next: report/scenario-list.ts.
+ * Read next: feedback/report/scenario-list.ts.
  */
-import {output} from '../report/output';
-import {listLines} from '../report/scenario-list';
+import {output} from '../feedback/report/output';
+import {listLines} from '../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {filterByTitle} from './title-filter';
 import type {TestOptions} from './test-options';

@@ -1,23 +1,23 @@
 /**
  * The run behind `flotilla test`: scenarios of labs, and in the kit's own repository its tests.
  *
- * Read next: run-setup.ts; mocha-tests.ts.
+ * Read next: run-setup.ts; mocha/mocha-tests.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {notes, root} from '../host/surroundings';
-import {Watchdog} from '../host/watchdog';
-import type {ExplainedProblems} from '../report/problem-lines';
-import type {Verdicts} from '../report/since-last-run';
+import {Watchdog} from '../host/limits/watchdog';
+import type {ExplainedProblems} from '../feedback/report/problem-lines';
+import type {Verdicts} from '../feedback/report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {listUsedFiles} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {subjectForLab} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
-import type {TypeError} from '../scenario/type-check';
-import type {EndedRun, FailedUnitTest, LastRunNote} from './last-run';
-import {runWithMocha} from './mocha-tests';
+import type {TypeError} from '../scenario/errors/type-check';
+import type {EndedRun, FailedUnitTest, LastRunNote} from './replay/last-run';
+import {runWithMocha} from './mocha/mocha-tests';
 import type {ProgressStore} from './progress-store';
 import type {RunProgress} from './run-progress';
 import {keepVerdicts, setUpRun} from './run-setup';
@@ -151,7 +151,7 @@ function writeNote(run: TestRun, note: LastRunNote): void {
 async function describeEnd({typesChecked}: TestRun, ended: EndedRun): Promise<LastRunNote> {
   const {results, failedUnitTest} = ended;
   if (failedUnitTest !== undefined || results.some(({verdict}) => verdict !== 'passed')) {
-    const {findFirstFailure} = require('./last-run') as typeof import('./last-run');
+    const {findFirstFailure} = require('./replay/last-run') as typeof import('./replay/last-run');
     return findFirstFailure(ended);
   }
   const [typeError] = await typesChecked;

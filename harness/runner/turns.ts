@@ -3,20 +3,20 @@
  *
  * Promises: a scenario gets at most one result. One that has run early only waits for its turn.
  * After a costly loop, each test gets only a first try. That may leave it out, but never fails it.
- * Read next: first-news.ts; scenario/first-tries.ts; run-explainer.ts; slow-failures.ts;
- * mocha-tests.ts.
+ * Read next: first-news.ts; scenario/first-tries.ts; experiments/run-explainer.ts;
+ * slow-failures.ts; mocha/mocha-tests.ts.
  */
 import {variables} from '../host/surroundings';
-import type {ConsoleReportOptions} from '../report/console-report';
-import type {LabReport} from '../report/lab-report';
-import {output} from '../report/output';
-import type {NotRun} from '../report/report-ending';
+import type {ConsoleReportOptions} from '../feedback/report/console-report';
+import type {LabReport} from '../feedback/report/lab-report';
+import {output} from '../feedback/report/output';
+import type {NotRun} from '../feedback/report/report-ending';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {tryAfterLoop, tryWithFewTurns} from '../scenario/first-tries';
 import {
   endedInCostlyLoop, endedInCountedLoop, endedInLoop, waitedForLoop,
-} from '../scenario/loops';
+} from '../scenario/errors/loops';
 import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {describeScenario, resultOf} from '../scenario/results';

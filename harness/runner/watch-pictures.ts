@@ -5,7 +5,7 @@
  * Read next: cli/watch.ts and cli/watch-process.ts, the two sides; tutor/picture-server.ts.
  */
 import crypto from 'node:crypto';
-import type {PictureLinks} from '../report/output';
+import type {PictureLinks} from '../feedback/report/output';
 
 /** A whole file name would not fit a row together with the server's key. */
 const PAGE_NAME_LENGTH = 8;

@@ -13,10 +13,10 @@ import {kitModules, path, root} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {howMany} from '../world/text-layout';
 import type {Scene} from './definition';
-import {DIRECT_BOX, REJECTED, THROWN} from './fault-watch';
+import {DIRECT_BOX, REJECTED, THROWN} from './errors/fault-watch';
 import {folderOf, labNumbered} from './labs';
 import {scenario, section} from './language';
-import {isTimeout} from './loops';
+import {isTimeout} from './errors/loops';
 import {registry} from './registry';
 import {announceWork} from './watched-test';
 
@@ -62,7 +62,7 @@ function loadTests(name: string, source: string): readonly TestInFile[] {
   return (loaded as {tests: readonly ListedTest[]}).tests.map(test => ({test, file, source}));
 }
 
-/** progress/units.ts reads the step from this title. */
+/** feedback/progress/units.ts reads the step from this title. */
 function groupTitle({step, isFirst}: ListedTest): string {
   return isFirst === true ? 'your first function' : `direct tests of step ${step}`;
 }
@@ -125,7 +125,8 @@ export async function runInBox(
     if (overrun === undefined) {
       throw withCauseOfThrow(loadFailures().failureOfFault(error.parts, stopped), news.story);
     }
-    const {failureOfOverrun} = require('./direct-overrun') as typeof import('./direct-overrun');
+    const {failureOfOverrun} = require('./errors/direct-overrun') as
+      typeof import('./errors/direct-overrun');
     throw failureOfOverrun(overrun, {...stopped, stack: error.parts.stack ?? []});
   }
   const {mismatch, assertion} = answer;
@@ -142,6 +143,6 @@ function withCauseOfThrow(failure: LabFailure, story: CaseStory | undefined): La
   return new LabFailure({...failure.parts, functions, origin: {text, hint, functions}});
 }
 
-function loadFailures(): typeof import('./direct-failures') {
-  return require('./direct-failures') as typeof import('./direct-failures');
+function loadFailures(): typeof import('./errors/direct-failures') {
+  return require('./errors/direct-failures') as typeof import('./errors/direct-failures');
 }

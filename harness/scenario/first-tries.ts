@@ -2,12 +2,12 @@
  * Runs a test with few turns for each costly loop, so that nobody waits for an endless one.
  *
  * Promises: a first try fails no test that the full limits would let pass.
- * Read next: runner/turns.ts, which decides when to try; host/work-limit.ts.
+ * Read next: runner/turns.ts, which decides when to try; host/limits/work-limit.ts.
  */
 import type {BatchEffects, BoxInput, Effect, Host} from '../host/box';
 import type {ScenarioDefinition} from './definition';
 import {labNumbered} from './labs';
-import {endedInCostlyLoop, isEarlyStop} from './loops';
+import {endedInCostlyLoop, isEarlyStop} from './errors/loops';
 import type {Outcome, ScenarioResult} from './outcome';
 import {registry} from './registry';
 import {resultOf} from './results';

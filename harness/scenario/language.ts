@@ -6,8 +6,8 @@
  * Read next: tests/3-replication/, how it reads.
  */
 import {WrongUse} from '../system/wrong-use';
-import {copySettings, pointsInCourse} from './course';
-import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
+import {copySettings, pointsInCourse} from './course/course';
+import {COURSE_PREFIX, loadingCourseSpec} from './course/course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {findLab, folderOf, warmUp} from './labs';
 import {runForMocha} from './mocha-bridge';

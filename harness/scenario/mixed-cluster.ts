@@ -3,7 +3,7 @@
  *
  * A cluster of two authors guards the wire: what one of them sends, the other must understand.
  * Promises: where there is no reference, as in a student's copy, every box runs the subject.
- * Read next: run.ts; instructor/grader/engine/routing-host.ts, which keeps the two apart when
+ * Read next: run.ts; grade/engine/routing-host.ts, which keeps the two apart when
  * grading.
  */
 import type {BoxId} from '../host/box';

@@ -1,11 +1,11 @@
 /**
  * Import tables of servers that run an elective's state machine on the Raft of labs 1 to 7.
  *
- * Read next: subject.ts; ../runtime/shards/group-kind.ts, for real servers.
+ * Read next: subject.ts; ../extras/real-cluster/shards/group-kind.ts, for real servers.
  */
 import type {BoxSpec, ModuleSource} from '../host/box';
-import {sourcesOfModule} from '../host/definition-line';
-import {originalName} from '../host/joined-exports';
+import {sourcesOfModule} from '../host/loading/definition-line';
+import {originalName} from '../host/loading/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
 import {modulesOf, modulesOfWholeRaft} from './subject';
@@ -65,7 +65,8 @@ function missesWorkOfSnapshots(modules: Modules): boolean {
 export function firstUnwritten(
   modules: Modules, isNeeded: (name: string) => boolean,
 ): string | undefined {
-  const {listTodos} = require('../host/parsed-source') as typeof import('../host/parsed-source');
+  const {listTodos} = require('../host/loading/parsed-source') as
+    typeof import('../host/loading/parsed-source');
   const needed = Object.keys(modules)
     .filter(name => name.startsWith('#solution/') && isNeeded(name));
   for (const {file, shownAs} of needed.flatMap(name => sourcesOfModule(name, modules))) {

@@ -12,7 +12,7 @@ import type {Conditions} from '../world/network';
 import {World} from '../world/world';
 import {protocolOf} from './definition';
 import type {ScenarioOptions} from './definition';
-import {FaultWatch} from './fault-watch';
+import {FaultWatch} from './errors/fault-watch';
 import type {RunOptions} from './run';
 
 /** The conditions this seed begins with. */

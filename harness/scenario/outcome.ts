@@ -3,13 +3,13 @@
  *
  * Promises: plain data but for the trace; nothing here depends on the wall clock, so the same seed
  * gives the same outcome.
- * Read next: report/render-failure.ts.
+ * Read next: feedback/failure/render-failure.ts.
  */
 import type {FailureParts} from '../world/lab-failure';
 import type {Step, Trace} from '../world/trace';
-import type {FoundSchedule} from './every-schedule';
+import type {FoundSchedule} from './reruns/every-schedule';
 import type {RunPrints} from './print-log';
-import {isWarmUp, labHeading} from '../stories/lab-words';
+import {isWarmUp, labHeading} from './stories/lab-words';
 
 /** One row of the failure's table of servers. Missing values print as '-'. */
 export interface ServerRow {

@@ -4,11 +4,11 @@
  * Import tables, the names of cached verdicts and hand-in times all use this one search. So a box
  * cannot load a file that the other two have overlooked.
  * Promises: nothing is compiled or run. A doubtful import counts as an import of every export.
- * Read next: host/parsed-imports.ts; subject.ts.
+ * Read next: host/loading/parsed-imports.ts; subject.ts.
  */
 import {allLabs, labsUsedBy} from './labs';
 import type {Lab} from './labs';
-import type {ParsedImport} from '../host/parsed-imports';
+import type {ParsedImport} from '../host/loading/parsed-imports';
 
 /** Paths are within the skeleton: 'commit.ts', 'shards/lock.ts'. */
 export interface OwnFiles {
@@ -36,7 +36,7 @@ export function followImports(
     const text = files.read(importer);
     if (!mayImport(text, files.paths.filter(file => !reached.has(file)))) continue;
     const {parseImports} =
-      require('../host/parsed-imports') as typeof import('../host/parsed-imports');
+      require('../host/loading/parsed-imports') as typeof import('../host/loading/parsed-imports');
     const {imports, mayImportAnything} = parseImports(text);
     if (mayImportAnything) return new Set(files.paths);
     for (const {specifier, isTypeOnly, names} of imports) {

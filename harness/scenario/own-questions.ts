@@ -3,7 +3,7 @@
  *
  * Read next: harness/tutor/quiz/question.ts; protocols/raft/questions/index.ts.
  */
-import type {AnyAct} from '../stories/story';
+import type {AnyAct} from './stories/story';
 import type {BoxView, Fields} from '../world/notation';
 import type {ServerRow} from './outcome';
 import type {Idea} from './quiz-idea';

@@ -11,7 +11,7 @@ import {isAssertionError} from '../guests/assertions';
 import {LabFailure} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
 import type {ScenarioDefinition, ScenarioOptions, Scene} from './definition';
-import {NotWrittenFault} from './fault-watch';
+import {NotWrittenFault} from './errors/fault-watch';
 
 /** @typeParam Played the scene of the scenario's protocol. */
 export interface Past<Played = Scene, PastRow = never> {

@@ -4,9 +4,9 @@
  * Read next: stories/play-story.ts; run.ts.
  */
 import {usual} from '../protocols';
-import {playStory} from '../stories/play-story';
-import type {Manner} from '../stories/play-story';
-import type {AnyAct, Story} from '../stories/story';
+import {playStory} from './stories/play-story';
+import type {Manner} from './stories/play-story';
+import type {AnyAct, Story} from './stories/story';
 import type {ScenarioDefinition} from './definition';
 import {ELECTING, findLab} from './labs';
 import {registry} from './registry';

@@ -2,9 +2,9 @@
  * Counts the points of a lab, or of one of its parts. The grader and all commands at home use it.
  *
  * Promises: pure, so the site's page runs it too.
- * Read next: step-points.ts; instructor/points/settle-lab.ts; progress/standing.ts.
+ * Read next: course/step-points.ts; gradebook/points/settle-lab.ts; feedback/progress/standing.ts.
  */
-import type {StepFloor} from './step-points';
+import type {StepFloor} from './course/step-points';
 
 export const DEFAULT_CAP = 0.7;
 
@@ -57,7 +57,7 @@ export function scorePart(tests: readonly ScoredTest[], rules: PartRules): PartS
 function listRaisingFloors(tests: readonly ScoredTest[]): readonly StepFloor[] {
   if (tests.every(({step}) => step === undefined)) return [];
   // A lab without step points does not load their rule.
-  const {listStepFloors} = require('./step-points') as typeof import('./step-points');
+  const {listStepFloors} = require('./course/step-points') as typeof import('./course/step-points');
   return listStepFloors(tests).filter(({points}) => roundPoints(points) > 0);
 }
 

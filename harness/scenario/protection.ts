@@ -5,7 +5,7 @@
  * it protects data if its kind is 'safety', and progress if not.
  * Read next: rules/row.ts.
  */
-import {RULE_TABLE, casesWithHarm, fitsForm} from '../rules/table';
+import {RULE_TABLE, casesWithHarm, fitsForm} from './rules/table';
 import type {FailureParts, Protection, RuleId} from '../world/lab-failure';
 import {isAbout} from './definition';
 import type {ScenarioDefinition} from './definition';

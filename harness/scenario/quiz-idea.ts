@@ -5,7 +5,7 @@
  */
 import type {SentMessage} from '../cluster/message-pattern';
 import type {Effect} from '../host/box';
-import type {AnyAct, Story} from '../stories/story';
+import type {AnyAct, Story} from './stories/story';
 import type {Chance} from '../world/chance';
 import type {Fields} from '../world/notation';
 import type {AskedObject} from './asked-object';

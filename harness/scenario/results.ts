@@ -11,7 +11,7 @@ import {labNumbered, partNamed} from './labs';
 import {hasCases} from './definition';
 import type {ScenarioDefinition} from './definition';
 import {explainSafely} from './diagnosis';
-import {isCostly, wasEnded} from './loops';
+import {isCostly, wasEnded} from './errors/loops';
 import type {Outcome, ScenarioResult} from './outcome';
 import {runKeepingPrints, runSeed} from './run';
 import type {RunOptions, SeedRun} from './run';
@@ -35,7 +35,7 @@ export interface ResultOptions {
   readonly together?: number;
   /** Limits the runs that explain a failure. */
   readonly budget?: RunOptions['budget'];
-  /** Whether a result holds the test's prints, for report/print-lines.ts. */
+  /** Whether a result holds the test's prints, for feedback/failure/print-lines.ts. */
   readonly keepsPrints?: boolean;
 }
 

@@ -9,7 +9,7 @@ import {DEALT_VALUES, VALUES_TO_COPY} from '../guests/awkward-values';
 import {readActs} from '../protocols';
 import type {Json} from '../raft/messages';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
-import type {StoryPlayer} from '../stories/play-story';
+import type {StoryPlayer} from './stories/play-story';
 import {Chance} from '../world/chance';
 import type {Fact, FailureParts} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
@@ -17,8 +17,8 @@ import {showsTable} from '../world/notation';
 import type {World} from '../world/world';
 import {protocolOf} from './definition';
 import type {AddedProgram, ScenarioDefinition, Scene} from './definition';
-import type {FoundSchedule, ScheduleBounds, ScheduleSearch} from './every-schedule';
-import {FaultWatch} from './fault-watch';
+import type {FoundSchedule, ScheduleBounds, ScheduleSearch} from './reruns/every-schedule';
+import {FaultWatch} from './errors/fault-watch';
 import {checkMix, specsOf} from './mixed-cluster';
 import {conditionsOf, freshWorld, openWorld} from './open-world';
 import type {ServerRow} from './outcome';
@@ -94,10 +94,12 @@ export class Rig {
     const {definition, scene, stage} = this;
     const isOfCourse = definition.courseFile !== undefined;
     if (!isOfCourse && registry.findOwnFile(definition) === undefined) return body(scene);
-    const {UnawaitedWork} = require('./unawaited-work') as typeof import('./unawaited-work');
+    const {UnawaitedWork} = require('./errors/unawaited-work') as
+      typeof import('./errors/unawaited-work');
     const work = new UnawaitedWork(scene);
     if (isOfCourse) return work.play(body);
-    const {OwnTestWatch} = require('./own-test-watch') as typeof import('./own-test-watch');
+    const {OwnTestWatch} = require('./errors/own-test-watch') as
+      typeof import('./errors/own-test-watch');
     const owners = Object.keys(stage.verbs);
     const options = {subject, owners, judge: stage.judgeOfTests?.()};
     return work.play(watched => new OwnTestWatch(watched, options).play(body));
@@ -145,7 +147,7 @@ export class Rig {
 
   private async play(lines: string): Promise<void> {
     // Most scenarios play no story.
-    const stories = require('../stories/play-story') as typeof import('../stories/play-story');
+    const stories = require('./stories/play-story') as typeof import('./stories/play-story');
     this.player ??= new stories.StoryPlayer(this.scene);
     const {servers = 0} = this.definition.options;
     for (const act of readActs(lines, servers)) await this.player.play(act);
@@ -156,8 +158,9 @@ export class Rig {
     bounds: ScheduleBounds, run: RunOptions, tryOut: ScheduleSearch['tryOut'],
   ): Promise<void> {
     // Most scenarios search nothing.
-    const {searchSchedules} = require('./every-schedule') as typeof import('./every-schedule');
-    const {playStory} = require('../stories/play-story') as typeof import('../stories/play-story');
+    const {searchSchedules} = require('./reruns/every-schedule') as
+      typeof import('./reruns/every-schedule');
+    const {playStory} = require('./stories/play-story') as typeof import('./stories/play-story');
     const {definition, scene} = this;
     const {isChecked} = this.world;
     const found = run.searches?.[this.searches.length] ??

@@ -13,19 +13,19 @@ import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {World} from '../world/world';
 import {hostFailure} from '../world/world-failures';
-import type {FailedCode} from './broken-file';
+import type {FailedCode} from './errors/broken-file';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
 import {explainSafely} from './diagnosis';
-import type {ScheduleSearch} from './every-schedule';
-import {NotWrittenFault} from './fault-watch';
+import type {ScheduleSearch} from './reruns/every-schedule';
+import {NotWrittenFault} from './errors/fault-watch';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
 import type {PrintLog, RunPrints} from './print-log';
 import {registry} from './registry';
-import type {RerunBudget} from './rerun-budget';
+import type {RerunBudget} from './reruns/rerun-budget';
 import {Rig} from './rig';
-import type {Sparing} from './sparing';
+import type {Sparing} from './reruns/sparing';
 import type {ServedStudentTests} from './student-tests';
 import {subjectForLab} from './subject';
 import type {Subject} from './subject';
@@ -78,7 +78,7 @@ export async function runSeed(definition: ScenarioDefinition, run: RunOptions): 
   const ran = await runWithoutControl(definition, run);
   const {failure, seed} = ran.outcome;
   if (failure === undefined) return ran;
-  const {assignBlame} = require('./test-control') as typeof import('./test-control');
+  const {assignBlame} = require('./errors/test-control') as typeof import('./errors/test-control');
   const blamed = assignBlame(failure.parts, {
     definition,
     seed,
@@ -100,7 +100,7 @@ async function runWithoutControl(
     run.budget?.charge(ran.outcome.events);
     return ran;
   } catch (error) {
-    const {kitErrorOf} = require('./kit-error') as typeof import('./kit-error');
+    const {kitErrorOf} = require('./errors/kit-error') as typeof import('./errors/kit-error');
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};
   }
@@ -268,7 +268,8 @@ function explainParts(thrown: FailureParts, {definition, rig, subject}: FailedRi
 
 /** A file that cannot be read must not turn a student's failure into one of the kit. */
 function explainBrokenFileSafely(parts: FailureParts, code: FailedCode): FailureParts {
-  const {explainBrokenFile} = require('./broken-file') as typeof import('./broken-file');
+  const {explainBrokenFile} = require('./errors/broken-file') as
+    typeof import('./errors/broken-file');
   try {
     return explainBrokenFile(parts, code) ?? parts;
   } catch {
@@ -310,8 +311,10 @@ function partsOf(error: unknown, {definition, rig, subject}: FailedRig): Failure
   // A search asks boxes outside of any world, which would have said this.
   if (error instanceof HostDied) return hostFailure(error).parts;
   if (!(error instanceof LabFailure)) {
-    const {partsOfAssertion} = require('./failed-assertion') as typeof import('./failed-assertion');
-    const {partsOfUnexpected} = require('./kit-error') as typeof import('./kit-error');
+    const {partsOfAssertion} = require('./errors/failed-assertion') as
+      typeof import('./errors/failed-assertion');
+    const {partsOfUnexpected} = require('./errors/kit-error') as
+      typeof import('./errors/kit-error');
     return partsOfAssertion(definition, error, subject) ??
       partsOfUnexpected(definition, error, subject);
   }

@@ -10,15 +10,15 @@
  * Read next: ../guests/student-tests/served/membrane.ts, how live objects are seen through a pipe.
  */
 import type {BoxInput, BoxSpec, Effect, Fault, Host, ModuleSource} from '../host/box';
-import type {ProcessHostOptions} from '../host/process-host';
+import type {ProcessHostOptions} from '../host/process/process-host';
 import {Chance} from '../world/chance';
 import {halvesOf} from '../world/broken-rule';
 import {LabFailure} from '../world/lab-failure';
 import {CALM} from '../world/network';
 import {World} from '../world/world';
-import {FaultWatch, NotWrittenFault} from './fault-watch';
-import {Steadiness} from './steadiness';
-import type {Recording} from './steadiness';
+import {FaultWatch, NotWrittenFault} from './errors/fault-watch';
+import {Steadiness} from './reruns/steadiness';
+import type {Recording} from './reruns/steadiness';
 import {BOX, TESTS_SEED, expectTests, importsOfTests, moduleOf, runIn} from './student-tests';
 import type {Implementation, StudentTestsOptions, StudentTestsRun} from './student-tests';
 import {PROGRAMS} from './subject';

@@ -16,7 +16,7 @@ import {fileSystem, path, root} from '../host/surroundings';
 import {TEST_MODULES} from '../protocols/given-files';
 import {LabFailure} from '../world/lab-failure';
 import type {World} from '../world/world';
-import {NotWrittenFault, TEST_FILE} from './fault-watch';
+import {NotWrittenFault, TEST_FILE} from './errors/fault-watch';
 import {labNumbered} from './labs';
 import {BadResults, resultsIn} from './student-results';
 import {PROGRAMS, sourceOf, withOriginals} from './subject';

@@ -8,7 +8,7 @@
  */
 import {kitVersion} from '../parts/build';
 import {shellOption} from '../system/shell-option';
-import {labWord, readLabWord} from '../stories/lab-words';
+import {labWord, readLabWord} from './stories/lab-words';
 
 export {kitVersion};
 

@@ -2,7 +2,7 @@
  * Tells the registry's watch which test is running, and how much work it asks for.
  *
  * Promises: without a watch, as in the grader, nothing happens.
- * Read next: runner/subject-host.ts; report/slow-notice.ts.
+ * Read next: runner/subject-host.ts; feedback/report/slow-notice.ts.
  */
 import type {ScenarioDefinition} from './definition';
 import {registry} from './registry';

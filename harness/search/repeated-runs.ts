@@ -3,7 +3,7 @@
  *
  * Promises: runs come first, since they are few, and tell how many crashes there are to try. The
  * search ends at the first run that fails. Its numbers are the same on every machine.
- * Read next: crash-points.ts; scenario/explored-runs.ts, which plays the runs.
+ * Read next: crash-points.ts; scenario/reruns/explored-runs.ts, which plays the runs.
  */
 import {seedOf} from './crash-points';
 

@@ -2,7 +2,7 @@
  * Reads pieces of a file that may be too large for the memory.
  *
  * Promises: the file is open only during a call, so there is nothing to close.
- * Read next: submission/intake/zip-entries.ts.
+ * Read next: runner/submission/intake/zip-entries.ts.
  */
 import fs from 'node:fs';
 

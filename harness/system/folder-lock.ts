@@ -2,15 +2,15 @@
  * One process per folder: a file that says which process uses it.
  *
  * Promises: the file of a process that is gone, however it went, is no hindrance.
- * Read next: process-mark.ts; kernel-lock.ts, for a holder in another container;
- * ../runtime/storage/record-file.ts.
+ * Read next: processes/process-mark.ts; kernel-lock.ts, for a holder in another container;
+ * ../extras/real-cluster/storage/record-file.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {rename, uniqueName} from './held-files.js';
 import {holdKernelLock, testKernelLock} from './kernel-lock';
-import {ownPidNamespace, readProcFile} from './proc-files';
-import {isRunning, markOfThisProcess} from './process-mark';
+import {ownPidNamespace, readProcFile} from './processes/proc-files';
+import {isRunning, markOfThisProcess} from './processes/process-mark';
 import {removeFolder} from './remove-folder.js';
 
 const LOCK_FILE = 'lock';

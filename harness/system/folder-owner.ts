@@ -4,7 +4,7 @@
  * Promises: no link is followed, even if somebody puts it in place of a file during the walk.
  */
 import fs from 'node:fs';
-import {exitOnSignals} from './exit-on-signals.js';
+import {exitOnSignals} from './processes/exit-on-signals.js';
 import {readFolder} from './folder-entries';
 
 const ROOT = 0;

@@ -2,7 +2,7 @@
  * Reads a text file that somebody has named on the command line, up to a limit on its size.
  *
  * Promises: a pipe or a device that never ends is refused too.
- * Read next: runner/story-file.ts.
+ * Read next: runner/replay/story-file.ts.
  */
 import fs from 'node:fs';
 import {WrongUse} from './wrong-use';

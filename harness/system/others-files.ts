@@ -1,7 +1,7 @@
 /**
  * Keeps a command from replacing a single file or folder that is somebody's own.
  *
- * Read next: instructor/reports/own-files.ts, which does that for whole folders of reports.
+ * Read next: gradebook/reports/writing/own-files.ts, which does that for whole folders of reports.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -21,7 +21,8 @@ class ProgressLine {
   /** Nothing is shown unless a program has called this. */
   start(): void {
     if (!process.stderr.isTTY) return;
-    const {isInForeground} = require('./foreground') as typeof import('./foreground');
+    const {isInForeground} = require('./processes/foreground') as
+      typeof import('./processes/foreground');
     if (!isInForeground()) return;
     this.isOn = true;
     this.eraseBefore(process.stdout);

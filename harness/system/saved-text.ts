@@ -3,7 +3,7 @@
  *
  * Promises: a byte order mark or valid UTF-8 decides, and anything else is Windows-1252. Valid
  * UTF-8 loads no library.
- * Read next: instructor/inputs/lists/list-text.ts, which also writes a file back.
+ * Read next: gradebook/inputs/lists/list-text.ts, which also writes a file back.
  */
 type EncodingLibrary = typeof import('@exodus/bytes/encoding-lite.js');
 

@@ -2,7 +2,7 @@
  * An option with its value, written so that it can be pasted into a shell.
  *
  * Double quotes are preferred, because sh, PowerShell and cmd all read them.
- * Read next: instructor/commands/exam.ts.
+ * Read next: gradebook/commands/exams/exam.ts.
  */
 const BARE = /^[\p{L}\p{N}_./:+-]+$/u;
 /** A backslash between two ordinary characters, as in a Windows path, is safe in double quotes. */

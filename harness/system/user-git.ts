@@ -1,7 +1,7 @@
 /**
  * Runs git as the user would: with their settings, their credentials and the folders they trust.
  *
- * Read next: instructor/handout/copy-git.ts, which runs it without their settings.
+ * Read next: handout/copy-git.ts, which runs it without their settings.
  */
 import {spawnSync} from 'node:child_process';
 

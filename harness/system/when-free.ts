@@ -3,7 +3,8 @@
  *
  * Windows neither replaces nor opens such a file. A running server can't stand still until it is
  * free, because its followers would choose another leader.
- * Read next: held-files.js, for programs that can stand still; ../runtime/storage/record-file.ts.
+ * Read next: held-files.js, for programs that can stand still;
+ * ../extras/real-cluster/storage/record-file.ts.
  */
 import fs from 'node:fs';
 import {setTimeout as wait} from 'node:timers/promises';

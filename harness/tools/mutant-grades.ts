@@ -7,25 +7,25 @@
  * Read next: mutant-points.ts, the command.
  */
 import type {Mutant} from '../../tests/kit/mutants/mutant';
-import {findingOf} from '../instructor/grader/engine/finding';
-import {labFound} from '../instructor/grader/engine/lab-found';
-import {tasksOf} from '../instructor/grader/engine/tasks';
-import type {Task} from '../instructor/grader/engine/tasks';
-import {labGrade} from '../instructor/points/settle-lab';
-import {safetyBrokenBy} from '../instructor/points/safety';
+import {findingOf} from '../grade/engine/finding';
+import {labFound} from '../grade/engine/lab-found';
+import {tasksOf} from '../grade/engine/tasks';
+import type {Task} from '../grade/engine/tasks';
+import {labGrade} from '../gradebook/points/settle-lab';
+import {safetyBrokenBy} from '../grade/model/safety';
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
-import type {Watchdog} from '../host/watchdog';
-import {functionToFix} from '../diagnosis/fix-first';
-import {DEFAULT_POLICY} from '../instructor/model/policy';
-import type {Policy} from '../instructor/model/policy';
+import type {Watchdog} from '../host/limits/watchdog';
+import {functionToFix} from '../feedback/diagnosis/fix-first';
+import {DEFAULT_POLICY} from '../grade/model/policy';
+import type {Policy} from '../grade/model/policy';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {judgedAs} from '../scenario/diagnosis';
 import {findLab} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {DEFAULT_CAP} from '../scenario/points';
 import {registry} from '../scenario/registry';
-import {RepeatedLoop} from '../scenario/repeated-loop';
+import {RepeatedLoop} from '../scenario/errors/repeated-loop';
 import {resultOf} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import {ruleOf} from '../world/broken-rule';

@@ -13,7 +13,7 @@ import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over'
 import type {Mutant} from '../../tests/kit/mutants/mutant';
 import {MISTAKES, asMutant} from '../../tests/kit/mutants/steps/direct-mutants';
 import {leave, print} from '../cli/leave';
-import {Watchdog} from '../host/watchdog';
+import {Watchdog} from '../host/limits/watchdog';
 import {allLabs, findGraded} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';

@@ -12,7 +12,7 @@ import * as kitMutants from '../../tests/kit/mutants/lay-over';
 import type {Mutant} from '../../tests/kit/mutants/mutant';
 import {InProcessHost} from '../host/in-process-host';
 import {compileAhead} from '../host/register.js';
-import {Watchdog} from '../host/watchdog';
+import {Watchdog} from '../host/limits/watchdog';
 import {allLabs, findLab} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';

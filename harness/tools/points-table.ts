@@ -5,7 +5,7 @@
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
  */
 import type {CaseResult, ResultsByCase} from '../../tests/kit/mutants/baselines/baseline';
-import {percent} from '../scenario/course';
+import {percent} from '../scenario/course/course';
 import {DEFAULT_CAP} from '../scenario/points';
 import type {Protection} from '../world/lab-failure';
 import type {FullGrade} from './mutant-grades';

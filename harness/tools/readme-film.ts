@@ -3,17 +3,17 @@
  *
  * Promises: the result is one SVG that only CSS animates, so it plays as an image. With reduced
  * motion it shows the last frame.
- * Read next: picture/ring.ts; tutor/play/live-run.ts.
+ * Read next: feedback/picture/ring.ts; tutor/play/live-run.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
-import {drawGrid} from '../picture/grid';
-import {drawRing} from '../picture/ring';
-import {element, textLine} from '../picture/shapes';
-import {cursorAtTime} from '../picture/timeline';
-import type {Cursor, Stop, Timeline} from '../picture/timeline';
-import {DAY_COLOURS, VIEW_STYLE} from '../picture/view-style';
+import {drawGrid} from '../feedback/picture/grid';
+import {drawRing} from '../feedback/picture/ring';
+import {element, textLine} from '../feedback/picture/shapes';
+import {cursorAtTime} from '../feedback/picture/timeline';
+import type {Cursor, Stop, Timeline} from '../feedback/picture/timeline';
+import {DAY_COLOURS, VIEW_STYLE} from '../feedback/picture/view-style';
 import {readStory} from '../protocols';
-import type {Markup} from '../report/markup';
+import type {Markup} from '../feedback/report/markup';
 import {timelineOfRun} from '../tutor/play/game-runs';
 import {LiveRun} from '../tutor/play/live-run';
 import type {Played} from '../tutor/play/live-run';

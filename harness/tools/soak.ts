@@ -5,7 +5,7 @@
  * Read next: scenario/results.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
-import {Watchdog} from '../host/watchdog';
+import {Watchdog} from '../host/limits/watchdog';
 import {findAllNamed} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';

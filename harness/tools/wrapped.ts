@@ -13,7 +13,7 @@ import {
 } from '../../tests/kit/mutants/wrapped/wrapped-run';
 import {leave, print} from '../cli/leave';
 import {InProcessHost} from '../host/in-process-host';
-import {Watchdog} from '../host/watchdog';
+import {Watchdog} from '../host/limits/watchdog';
 import {WrongUse} from '../system/wrong-use';
 
 const BASELINE = new Baseline('Lab 12 catches a wrapped mutant');

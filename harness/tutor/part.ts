@@ -23,7 +23,6 @@ export const part: Part = {
   addCommands: program => (require('./tutor-commands') as typeof import('./tutor-commands'))
     .addTutorCommands(program),
   service: () => (require('./picture-server') as typeof import('./picture-server')).PictureServer,
-  tests: ['tests/kit/hunt', 'tests/kit/play', 'tests/kit/quiz'],
   nondeterministic: {
     'harness/tutor/play/keyed-server.ts': 'It draws a secret key.',
     'harness/tutor/play/page-server.ts': 'It limits how long a request waits.',

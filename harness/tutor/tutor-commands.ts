@@ -6,7 +6,7 @@
 import type {Command} from 'commander';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from '../cli/command-words';
 import {existsInKit} from '../parts/kit-files';
-import {isSelfStudy} from '../scenario/course';
+import {isSelfStudy} from '../scenario/course/course';
 import {MODEL_RULES} from './play/model/rules';
 
 export function addTutorCommands(program: Command): void {

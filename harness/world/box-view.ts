@@ -1,7 +1,7 @@
 /**
  * Follows what a box reports of itself: the fields of its state, and its log from an index on.
  *
- * Read next: notation.ts, which tells it; report/describe-step.ts; tutor/quiz/deeds.ts.
+ * Read next: notation.ts, which tells it; feedback/failure/describe-step.ts; tutor/quiz/deeds.ts.
  */
 import type {Effect} from '../host/box';
 import {fieldsOf} from './notation';

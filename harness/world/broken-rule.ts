@@ -4,7 +4,7 @@
  *
  * Promises: ids are compared, and no sentence is read. Tests and results of earlier versions name
  * no rule. Their rule has an id that is made of the claim, without names, numbers and values.
- * Read next: scenario/what-broke.ts; report/problems.ts.
+ * Read next: scenario/reruns/what-broke.ts; feedback/report/problems.ts.
  */
 import {hexDigest} from '../host/surroundings';
 import type {FailureParts, RuleId} from './lab-failure';

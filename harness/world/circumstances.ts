@@ -2,7 +2,7 @@
  * Changes in a world that are no steps of its trace: links, clocks, and the table of servers.
  *
  * Only reports read them. They have no numbers of their own, so they move no step and no token.
- * Read next: trace.ts, which keeps them; picture/timeline-recorder.ts, which reads them.
+ * Read next: trace.ts, which keeps them; feedback/picture/timeline-recorder.ts, which reads them.
  */
 import type {BoxId, WireText} from '../host/box';
 import type {Trace} from './trace';

@@ -3,7 +3,7 @@
  *
  * A protocol without hints still gets every view: its table of servers takes the place of the logs.
  * Promises: hints accept whatever a student's server sent, and never throw.
- * Read next: protocols/raft/picture-hints.ts; picture/timeline-recorder.ts.
+ * Read next: protocols/raft/picture-hints.ts; feedback/picture/timeline-recorder.ts.
  */
 import type {Fields} from './notation';
 

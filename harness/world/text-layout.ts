@@ -2,7 +2,7 @@
  * Fits text to a terminal: lines and columns of a fixed width, and characters that it can show.
  *
  * Promises: widths count characters as they are, so colour is put on afterwards.
- * Read next: report/describe-step.ts.
+ * Read next: feedback/failure/describe-step.ts.
  */
 
 /** Cuts at `width`, with a mark that something is missing. The mark is ASCII if the text is. */

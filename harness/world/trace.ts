@@ -3,7 +3,7 @@
  *
  * Promises: every input, every effect, every fate of a message and every act of the test is one
  * step, in order, with its virtual time. Keeping a step costs a reference; formatting is report's.
- * Read next: report/trace-columns.ts.
+ * Read next: feedback/failure/trace-columns.ts.
  */
 import type {BoxId, Effect, Input} from '../host/box';
 import type {DatedCircumstance} from './circumstances';

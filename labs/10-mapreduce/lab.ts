@@ -42,8 +42,9 @@ export const lab: Lab = {
 const IN_A_BOX = 'It runs in a box, where the tests make time virtual.';
 
 export const part: ElectivePart = {
-  addCommands: program => (require('../../harness/runtime/mapreduce/commands') as
-    typeof import('../../harness/runtime/mapreduce/commands')).addMapReduceCommand(program),
+  addCommands: program => (require('../../harness/extras/real-cluster/mapreduce/commands') as
+    typeof import(
+      '../../harness/extras/real-cluster/mapreduce/commands')).addMapReduceCommand(program),
   nondeterministic: {
     'harness/guests/mapreduce/coordinator-program.ts': IN_A_BOX,
     'harness/guests/mapreduce/worker-program.ts': IN_A_BOX,

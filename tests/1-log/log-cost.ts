@@ -1,8 +1,9 @@
 /**
  * Finds logs whose questions take longer the longer the log is.
  *
- * All questions share the limit on the work of one step, which is counted (host/work-limit.ts). A
- * log that copies its entries for each question needs several times as much.
+ * All questions share the limit on the work of one step, which is counted
+ * (host/limits/work-limit.ts). A log that copies its entries for each question needs several times
+ * as much.
  * Read next: 05-long-logs.spec.ts.
  */
 import type {LogEntry} from '#raft';

@@ -37,7 +37,7 @@ const WITH_HEAVY_PROGRAM: readonly LeftOutTests[] = [
     reason: 'It needs code-server, which is VS Code in a browser.',
   },
   {
-    file: 'site/site.long.spec.ts',
+    file: 'extras/site/site.long.spec.ts',
     titles: ['runs and saves work, off the network'],
     reason: 'It needs Firefox.',
   },
@@ -60,7 +60,7 @@ const FIGURES: readonly LeftOutTests[] = [
     reason: 'It measures the diagnosis on beginners\' mistakes. CI tries one of them.',
   },
   {
-    file: 'picture/failure-page.long.spec.ts',
+    file: 'feedback/picture/failure-page.long.spec.ts',
     titles: ['opens 100,000 steps in a second of browser time, from under 5 MB'],
     reason: 'It measures how long a large page takes to open.',
   },
@@ -70,7 +70,7 @@ const FIGURES: readonly LeftOutTests[] = [
     reason: 'It measures how many of 100 mutants lab 12 catches.',
   },
   {
-    file: 'quiz/solutions.long.spec.ts',
+    file: 'tutor/quiz/solutions.long.spec.ts',
     titles: [
       'have right answers that look like the wrong ones',
       'have no answer that is often right',
@@ -86,17 +86,17 @@ const WITHOUT_SMALL_FORM: readonly LeftOutTests[] = [
     reason: 'One guide takes 22 CPU seconds, even if it grades only one scenario.',
   },
   {
-    file: 'go-labs/go-labs.long.spec.ts',
+    file: 'extras/go-labs/go-labs.long.spec.ts',
     titles: ['quote the line of a deciding delay, and mark it in the replay'],
     reason: 'Its smallest form takes 18 CPU seconds.',
   },
   {
-    file: 'go-labs/go-labs.long.spec.ts',
+    file: 'extras/go-labs/go-labs.long.spec.ts',
     titles: ['get the same grade twice in the sandbox'],
     reason: 'It compiles Go\'s library again in the sandbox, and takes 93 CPU seconds.',
   },
   {
-    file: 'grade/recipes/classroom.long.spec.ts',
+    file: 'gradebook/reports/formats/classroom.long.spec.ts',
     titles: ['let a student practise, and keep the zip of hand-in out of the repository'],
     reason: 'It makes a students\' copy, and takes 13 CPU seconds with only lab 1.',
   },
@@ -111,7 +111,7 @@ const WITHOUT_SMALL_FORM: readonly LeftOutTests[] = [
     reason: 'It makes a release and a site, and takes 16 CPU seconds with only lab 1.',
   },
   {
-    file: 'grade/samples.long.spec.ts',
+    file: 'gradebook/commands/grade/samples.long.spec.ts',
     titles: ['gets whole points for what is right, on all scenarios'],
     reason: 'Whole points need every scenario. CI grades the same class on a few scenarios.',
   },
@@ -131,12 +131,12 @@ const WITHOUT_SMALL_FORM: readonly LeftOutTests[] = [
     reason: 'It compares CI\'s sample with a run of every mutant on all its scenarios.',
   },
   {
-    file: 'site/console/parity.long.spec.ts',
+    file: 'extras/site/engine/console/parity.long.spec.ts',
     titles: ['the points after a zip is opened, and after another lab\'s file is reset'],
     reason: 'Points need whole labs, on the site and at a terminal. That takes 37 CPU seconds.',
   },
   {
-    file: 'site/short-way.ts',
+    file: 'extras/site/short-way.ts',
     titles: ['that its steps alone finish'],
     reason: 'The browser must test every lab of the way, which takes 31 CPU seconds.',
   },

@@ -3,7 +3,7 @@
  *
  * Promises: a count begins anew with each step of the test, and when its period is over. So a long
  * test needs no higher bound than a short one.
- * Read next: case-run.ts, which stops the case; scenario/direct-overrun.ts, for the failure.
+ * Read next: case-run.ts, which stops the case; scenario/errors/direct-overrun.ts, for the failure.
  */
 import type {Overrun} from './case-story';
 

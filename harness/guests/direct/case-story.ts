@@ -1,7 +1,8 @@
 /**
  * The data that a box reports about a case of a direct test: its state, its calls and its mismatch.
  *
- * Read next: case-run.ts, which writes it; scenario/direct-failures.ts, which puts it into words.
+ * Read next: case-run.ts, which writes it; scenario/errors/direct-failures.ts, which puts it into
+ * words.
  */
 
 /** Something that the test did to the student's code. */

@@ -6,7 +6,7 @@
  * fixed times, and what its own timers have caused by then goes out with the next input. Calls go
  * to the Driver, but for `break`, which tells that another server is gone.
  * Promises: only what a sync has saved is on the box's disk.
- * Read next: sockets.ts; harness/runtime, the real thing.
+ * Read next: sockets.ts; harness/extras/real-cluster, the real thing.
  */
 import {Driver} from '#solution/driver';
 import {Transport} from '#solution/transport';

@@ -3,7 +3,7 @@
  *
  * Read next: counters.ts.
  */
-import {withoutSourceMap} from '../source-scan';
+import {withoutSourceMap} from '../loading/source-scan';
 import {fileSystem, path, root, scripts} from '../surroundings';
 import type {Probe} from './insertion';
 

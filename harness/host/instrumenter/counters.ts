@@ -2,7 +2,7 @@
  * Chooses the probes that count work: in loops and functions, and at costly copies and errors.
  *
  * Promises: counters add no call to the stack while they are below their limits.
- * Read next: ../work-limit.ts, which has the limits.
+ * Read next: ../limits/work-limit.ts, which has the limits.
  */
 import type {AnyNode, ForStatement, Function as FunctionNode} from 'acorn';
 import {full, fullAncestor} from 'acorn-walk';

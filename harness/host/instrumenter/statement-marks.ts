@@ -5,10 +5,10 @@
  * Read next: ../reach.ts, which holds the marks.
  */
 import type {AnyNode, Statement} from 'acorn';
-import {callsInNode, childNodes, nameOfTop} from '../function-facts';
+import {callsInNode, childNodes, nameOfTop} from '../loading/function-facts';
 import {MARKS} from '../reach';
 import type {WatchedStatement} from '../reach';
-import {sourceLines} from '../source-scan';
+import {sourceLines} from '../loading/source-scan';
 import type {Probe} from './insertion';
 import {
   aroundValue, atStartOf, beforeExpression, beforeStatement, parseCompiled,

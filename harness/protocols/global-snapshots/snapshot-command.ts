@@ -6,18 +6,18 @@
  * Read next: story-file.ts, the format.
  */
 import {InProcessHost} from '../../host/in-process-host';
-import {Watchdog} from '../../host/watchdog';
-import {output} from '../../report/output';
+import {Watchdog} from '../../host/limits/watchdog';
+import {output} from '../../feedback/report/output';
 import {playFiles} from './play-files';
 import type {Played} from './play-files';
 import {readEvents, readTopology, StoryMistake} from './story-file';
 import type {StoryFile} from './story-file';
 import {snapshotInWords} from './words';
-import {tidy} from '../../report/look';
-import {quoteOwnCode} from '../../report/own-code';
-import {renderFailure} from '../../report/render-failure';
-import type {FailureOptions} from '../../report/render-failure';
-import {renderTrace} from '../../report/trace-columns';
+import {tidy} from '../../feedback/report/look';
+import {quoteOwnCode} from '../../feedback/failure/own-code';
+import {renderFailure} from '../../feedback/failure/render-failure';
+import type {FailureOptions} from '../../feedback/failure/render-failure';
+import {renderTrace} from '../../feedback/failure/trace-columns';
 import {resultOfRun} from '../../scenario/results';
 import {findSubject} from '../../scenario/subject';
 import {leave, print} from '../../cli/leave';

@@ -5,7 +5,7 @@
  * Read next: entry-symptoms.ts.
  */
 import type {BoxId, Effect} from '../../host/box';
-import {isShownLog} from '../../programs/shown-log';
+import {isShownLog} from '../../scenario/programs/shown-log';
 import {fieldsOf} from '../../world/notation';
 import type {HandledInput} from './handled-inputs';
 

@@ -1,7 +1,7 @@
 /**
  * Tells Raft's guarantees from what only this lab asks: manners, costs, and a cluster of one.
  *
- * Read next: rules/table.ts, where the rules of manners protect nothing.
+ * Read next: scenario/rules/table.ts, where the rules of manners protect nothing.
  */
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {protectedBy} from '../../scenario/protection';

@@ -4,7 +4,7 @@
  * Promises: an entry that a snapshot covers is unknown, because the server may have dropped it.
  * Read next: handled-inputs.ts, which makes these; log-breaches.ts, which compares them.
  */
-import {isShownLog} from '../../programs/shown-log';
+import {isShownLog} from '../../scenario/programs/shown-log';
 import type {LogEntry} from '../../raft/messages';
 import {fieldsOf} from '../../world/notation';
 

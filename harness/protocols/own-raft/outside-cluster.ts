@@ -6,8 +6,8 @@
  * Read next: docs/test-cluster.md; director.ts.
  */
 import type {Explanation} from '../../cluster/boxes';
-import {readTiming} from '../../programs/chosen-timing';
-import type {Timing} from '../../programs/chosen-timing';
+import {readTiming} from '../../scenario/programs/chosen-timing';
+import type {Timing} from '../../scenario/programs/chosen-timing';
 import type {Command, ServerId} from '../../raft/messages';
 import type {Fact} from '../../world/lab-failure';
 import {LONG_REORDERING} from '../../world/network';

@@ -6,7 +6,7 @@
  * Read next: ../raft/cluster/raft-watch.ts; outside-cluster.ts.
  */
 import type {Effect, Input, WireText} from '../../host/box';
-import {isShownLog} from '../../programs/shown-log';
+import {isShownLog} from '../../scenario/programs/shown-log';
 import type {Command, LogEntry, ServerId} from '../../raft/messages';
 import type {ServerRow} from '../../scenario/outcome';
 import {fieldsOf, shortValue} from '../../world/notation';

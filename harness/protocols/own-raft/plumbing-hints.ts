@@ -5,8 +5,8 @@
  * Read next: seen-hints.ts; labs/12-own-raft/programs.md, which lists the effects.
  */
 import type {BoxId} from '../../host/box';
-import {readTiming} from '../../programs/chosen-timing';
-import type {Timing} from '../../programs/chosen-timing';
+import {readTiming} from '../../scenario/programs/chosen-timing';
+import type {Timing} from '../../scenario/programs/chosen-timing';
 import type {FailedRun} from '../../scenario/advice';
 import {fieldsOf} from '../../world/notation';
 import type {Step} from '../../world/trace';

@@ -6,7 +6,7 @@
  * Read next: outside-cluster.ts.
  */
 import type {BoxId, Effect, Input} from '../../host/box';
-import type {Timing} from '../../programs/chosen-timing';
+import type {Timing} from '../../scenario/programs/chosen-timing';
 import type {Observer} from '../../world/observer';
 import {StormWatch} from '../raft/cluster/storm-watch';
 

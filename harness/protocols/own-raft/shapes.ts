@@ -4,7 +4,7 @@
  * Read next: guests/own-raft/contract.ts.
  */
 import type {BoxId, Effect, Input} from '../../host/box';
-import {TIMING_RULE, readTiming} from '../../programs/chosen-timing';
+import {TIMING_RULE, readTiming} from '../../scenario/programs/chosen-timing';
 import {LabFailure} from '../../world/lab-failure';
 import {fieldsOf} from '../../world/notation';
 import type {Fields} from '../../world/notation';

@@ -3,7 +3,7 @@
  *
  * Paper: Figure 2 for the names; a place in the log is written index/term.
  * Promises: describes whatever a student's server sent, however wrong; never throws.
- * Read next: report/describe-step.ts.
+ * Read next: feedback/failure/describe-step.ts.
  */
 import {kvCommand, kvRequest, kvResults} from './describe-kv';
 import {packet} from './describe-packet';

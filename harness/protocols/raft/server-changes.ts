@@ -1,7 +1,7 @@
 /**
  * What a step changed on a server, in a few words: 'leads term 2', 'stores 1/1'.
  *
- * Read next: report/short-story.ts.
+ * Read next: feedback/failure/short-story.ts.
  */
 import {fieldsOf} from '../../world/notation';
 import type {Step} from '../../world/trace';

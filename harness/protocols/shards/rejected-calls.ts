@@ -4,8 +4,8 @@
  * Read next: guests/shards/typed-calls.ts, which rejects such calls.
  */
 import {HINDRANCE} from '../../guests/shards/typed-calls';
-import {writeHandAct} from '../../stories/hand-acts';
-import {PASSED_OVER} from '../../stories/play-story';
+import {writeHandAct} from '../../scenario/stories/hand-acts';
+import {PASSED_OVER} from '../../scenario/stories/play-story';
 import type {World} from '../../world/world';
 
 export function passOverRejectedCalls(world: World): void {

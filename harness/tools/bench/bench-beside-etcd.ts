@@ -6,7 +6,7 @@
  * Read next: etcd-cluster.ts; bench-growth.ts.
  */
 import {print} from '../../cli/leave';
-import {freePorts} from '../../runtime/free-ports';
+import {freePorts} from '../../extras/real-cluster/free-ports';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {counted} from '../../world/text-layout';

@@ -12,7 +12,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
-import {clearReports} from '../../instructor/reports/reports';
+import {clearReports} from '../../gradebook/reports/reports';
 import {readFolderDeep} from '../../system/folder-entries';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';

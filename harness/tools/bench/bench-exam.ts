@@ -4,7 +4,7 @@
  * Promises: the same class on every machine: the reference and other solutions of the kit's tests,
  * with names, order and layout of their own. One in ten has not begun the last lab. CPU time is
  * what the whole machine did meanwhile, so nothing else should be running.
- * Read next: instructor/commands/exam.ts; varied-text.ts.
+ * Read next: gradebook/commands/exams/exam.ts; varied-text.ts.
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';

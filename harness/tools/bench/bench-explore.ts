@@ -3,15 +3,15 @@
  *
  * Promises: the search is the same in every run; the bench fails if it does not see all states. The
  * last row is a search that does nothing to see fewer of them, as far as it gets.
- * Read next: scenario/explored-lab.ts.
+ * Read next: scenario/reruns/explored-lab.ts.
  */
 import {print} from '../../cli/leave';
 import {InProcessHost} from '../../host/in-process-host';
-import {Watchdog} from '../../host/watchdog';
-import {LabSearch} from '../../scenario/explored-lab';
+import {Watchdog} from '../../host/limits/watchdog';
+import {LabSearch} from '../../scenario/reruns/explored-lab';
 import {findLab} from '../../scenario/labs';
 import {findSubject} from '../../scenario/subject';
-import {boundsInWords} from '../../report/explore-words';
+import {boundsInWords} from '../../feedback/report/explore-words';
 
 const BOUNDS = [
   {elections: 2, commands: 1, crashes: 0},

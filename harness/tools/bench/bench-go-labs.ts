@@ -8,7 +8,7 @@
  */
 import {print} from '../../cli/leave';
 import {InProcessHost} from '../../host/in-process-host';
-import {Watchdog} from '../../host/watchdog';
+import {Watchdog} from '../../host/limits/watchdog';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';

@@ -7,7 +7,7 @@
  * kinds, in the same shares. CPU time is what the whole
  * machine did meanwhile, sandboxes and all, so nothing else should be running. Hostile code runs
  * only in a secure sandbox, so without one nothing is measured.
- * Read next: instructor/commands/grade.ts.
+ * Read next: gradebook/commands/grade/grade.ts.
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';

@@ -4,17 +4,17 @@
  *
  * The folder is made at once, as a million writes would leave it. Then clients write until there is
  * another snapshot on every server.
- * Read next: runtime/storage/filed-snapshots.ts.
+ * Read next: extras/real-cluster/storage/filed-snapshots.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {print} from '../../cli/leave';
-import {Cluster} from '../../runtime/cluster';
-import {folderOfServer, prepareDataFolder} from '../../runtime/storage/data-folder';
-import {freePorts} from '../../runtime/free-ports';
-import {KeySet} from '../../runtime/redis/key-set';
-import {RecordFile} from '../../runtime/storage/record-file';
-import {SnapshotFiles} from '../../runtime/storage/snapshot-files';
+import {Cluster} from '../../extras/real-cluster/cluster';
+import {folderOfServer, prepareDataFolder} from '../../extras/real-cluster/storage/data-folder';
+import {freePorts} from '../../extras/real-cluster/free-ports';
+import {KeySet} from '../../extras/real-cluster/redis/key-set';
+import {RecordFile} from '../../extras/real-cluster/storage/record-file';
+import {SnapshotFiles} from '../../extras/real-cluster/storage/snapshot-files';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {LoadClients} from './bench-load';

@@ -14,12 +14,12 @@ import readline from 'node:readline';
 import {setTimeout as wait} from 'node:timers/promises';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
-import {MARKING_PATHS} from '../../instructor/marking/edits/protocol';
+import {MARKING_PATHS} from '../../gradebook/marking/edits/protocol';
 import type {
   Edit, EditAnswer, LabMarking, SubjectMarks,
-} from '../../instructor/marking/edits/protocol';
-import {areUploadsHeld} from '../../instructor/reports/held-uploads';
-import {fileNamesOf} from '../../instructor/reports/html/file-names';
+} from '../../gradebook/marking/edits/protocol';
+import {areUploadsHeld} from '../../gradebook/reports/writing/held-uploads';
+import {fileNamesOf} from '../../gradebook/reports/html/file-names';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {alignColumns, grouped} from '../../world/text-layout';

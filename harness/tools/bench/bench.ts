@@ -8,8 +8,8 @@
 import os from 'node:os';
 import type {Host} from '../../host/box';
 import {InProcessHost} from '../../host/in-process-host';
-import {ProcessHost} from '../../host/process-host';
-import {Watchdog} from '../../host/watchdog';
+import {ProcessHost} from '../../host/process/process-host';
+import {Watchdog} from '../../host/limits/watchdog';
 import type {ScenarioDefinition, Scene} from '../../scenario/definition';
 import {runSeed} from '../../scenario/run';
 import {findSubject} from '../../scenario/subject';

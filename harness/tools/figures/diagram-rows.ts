@@ -2,11 +2,11 @@
  * Makes a time diagram of a figure's run, in the words of its chapter.
  *
  * A message that is sent and delivered within one step is one straight arrow, at its arrival.
- * Read next: harness/picture/time-diagram.ts, which draws the rows.
+ * Read next: harness/feedback/picture/time-diagram.ts, which draws the rows.
  */
-import type {DiagramRow, TimeDiagram} from '../../picture/time-diagram';
-import {ARRIVED, cursorAtTime} from '../../picture/timeline';
-import type {BoxTrack, DrawnFlight, Stop, Timeline} from '../../picture/timeline';
+import type {DiagramRow, TimeDiagram} from '../../feedback/picture/time-diagram';
+import {ARRIVED, cursorAtTime} from '../../feedback/picture/timeline';
+import type {BoxTrack, DrawnFlight, Stop, Timeline} from '../../feedback/picture/timeline';
 import {NAMES_BY_CLIENT} from './plain-requests';
 
 export type Cells = Readonly<Record<string, string>>;

@@ -1,25 +1,25 @@
 /**
  * Draws a figure as one SVG file, which follows the reader's choice of light or dark.
  *
- * Read next: record-figure.ts; harness/picture/panels.ts, which has the views.
+ * Read next: record-figure.ts; harness/feedback/picture/panels.ts, which has the views.
  */
-import {messagesAt} from '../../picture/frame';
-import type {MessageInFlight} from '../../picture/frame';
-import {Film} from '../../picture/film';
-import {VIEWS} from '../../picture/panels';
-import type {ViewName} from '../../picture/panels';
-import {WALL_HEIGHT, findPartitionWall} from '../../picture/partition-wall';
-import {element, textLine} from '../../picture/shapes';
-import type {Size} from '../../picture/shapes';
-import {NO_FILTER} from '../../picture/step-rows';
-import {diagramHeights, diagramUpTo, drawTimeDiagram} from '../../picture/time-diagram';
+import {messagesAt} from '../../feedback/picture/frame';
+import type {MessageInFlight} from '../../feedback/picture/frame';
+import {Film} from '../../feedback/picture/film';
+import {VIEWS} from '../../feedback/picture/panels';
+import type {ViewName} from '../../feedback/picture/panels';
+import {WALL_HEIGHT, findPartitionWall} from '../../feedback/picture/partition-wall';
+import {element, textLine} from '../../feedback/picture/shapes';
+import type {Size} from '../../feedback/picture/shapes';
+import {NO_FILTER} from '../../feedback/picture/step-rows';
+import {diagramHeights, diagramUpTo, drawTimeDiagram} from '../../feedback/picture/time-diagram';
 import {
   DAY_COLOURS, FIGURE_STYLE, NIGHT_COLOURS, VIEW_STYLE,
-} from '../../picture/view-style';
-import {Commentator} from '../../player/commentary/commentator';
-import {constant, html} from '../../report/markup';
-import type {Content} from '../../report/markup';
-import type {FigureData} from '../../player/figure-data';
+} from '../../feedback/picture/view-style';
+import {Commentator} from '../../tutor/player/commentary/commentator';
+import {constant, html} from '../../feedback/report/markup';
+import type {Content} from '../../feedback/report/markup';
+import type {FigureData} from '../../tutor/player/figure-data';
 import type {Drawing} from './figure';
 import {SKETCH_STYLE} from './sketch';
 

@@ -4,9 +4,9 @@
  * tests/kit/chapters/figures.long.spec.ts checks the figures. `npm run refresh` draws them.
  * Read next: moment.ts; sketch.ts.
  */
-import type {Markup} from '../../report/markup';
+import type {Markup} from '../../feedback/report/markup';
 import type {Mutant} from '../../../tests/kit/mutants/mutant';
-import type {FigureView, Notes} from '../../player/figure-data';
+import type {FigureView, Notes} from '../../tutor/player/figure-data';
 import type {DiagramWording} from './diagram-rows';
 import type {Extension} from './extensions';
 import type {Moment} from './moment';

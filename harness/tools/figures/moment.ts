@@ -3,9 +3,9 @@
  *
  * Read next: figure.ts.
  */
-import {entriesByIndex, messagesAt, stateAt} from '../../picture/frame';
-import {cursorAtTime} from '../../picture/timeline';
-import type {BoxState, Cursor, DrawnEntry, Timeline} from '../../picture/timeline';
+import {entriesByIndex, messagesAt, stateAt} from '../../feedback/picture/frame';
+import {cursorAtTime} from '../../feedback/picture/timeline';
+import type {BoxState, Cursor, DrawnEntry, Timeline} from '../../feedback/picture/timeline';
 import type {Safety} from '../../tutor/play/safety';
 
 export class Moment {

@@ -3,7 +3,7 @@
  *
  * Read next: record-figure.ts.
  */
-import type {Stop, Timeline} from '../../picture/timeline';
+import type {Stop, Timeline} from '../../feedback/picture/timeline';
 
 export const NAMES_BY_CLIENT = new Map([['C1', 'Ana'], ['C2', 'Ben']]);
 

@@ -6,13 +6,13 @@
 import {readStory} from '../../protocols';
 import {findSubject} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
-import type {AnyAct, Story} from '../../stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {readLecture} from '../../tutor/play/lecture-game';
 import {LECTURES} from '../../tutor/play/lectures';
 import {modelForStory} from '../../tutor/play/model/model-game';
 import {recordSteps, stepsOfStory} from '../../tutor/play/recorded-steps';
 import {allMutants, layOver} from '../../../tests/kit/mutants/lay-over';
-import type {FigureData} from '../../player/figure-data';
+import type {FigureData} from '../../tutor/player/figure-data';
 import {makeTimeDiagram} from './diagram-rows';
 import {extendReference} from './extensions';
 import type {RunFigure} from './figure';

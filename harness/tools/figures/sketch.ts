@@ -3,10 +3,10 @@
  *
  * Read next: figure.ts; pages/introduction.ts, which uses them all.
  */
-import {element, tenths, termColour, textLine} from '../../picture/shapes';
-import type {Point, Size} from '../../picture/shapes';
-import {html} from '../../report/markup';
-import type {Markup} from '../../report/markup';
+import {element, tenths, termColour, textLine} from '../../feedback/picture/shapes';
+import type {Point, Size} from '../../feedback/picture/shapes';
+import {html} from '../../feedback/report/markup';
+import type {Markup} from '../../feedback/report/markup';
 
 const LINE_PX = 17;
 

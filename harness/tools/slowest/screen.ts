@@ -12,7 +12,7 @@ import {digestOf, makeMutants} from '../../../tests/kit/mutants/made/made-mutant
 import {layOver as layOverText} from '../../../tests/kit/mutants/made/made-run';
 import type {TestCost} from '../../../tests/kit/mutants/made/trial-process';
 import {ENDED, Trials} from '../../../tests/kit/mutants/made/trials';
-import {FAILURES_MAX} from '../../instructor/grader/engine/lab-runs';
+import {FAILURES_MAX} from '../../grade/engine/lab-runs';
 import {compileAhead} from '../../host/register.js';
 import {findNamed} from '../../scenario/labs';
 import {unitOfMutant} from '../mutant-grades';

@@ -1,7 +1,7 @@
 /**
  * Runs the kit's own spec files beside the labs' tests, and records their costs.
  *
- * Read next: spec-processes.ts; runner/kit-report-run.ts, which reports the tests.
+ * Read next: spec-processes.ts; runner/mocha/kit-report-run.ts, which reports the tests.
  */
 import os from 'node:os';
 import type {KitSpecRun} from '../../runner/makers-tools';

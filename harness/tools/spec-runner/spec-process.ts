@@ -9,8 +9,8 @@ import {executionAsyncId} from 'node:async_hooks';
 import {inspect} from 'node:util';
 import {INLINE_LITTLE, ifV8IsKnown, setV8Flags} from '../../host/inline-little';
 import {toKitPath} from '../../parts/kit-files';
-import type {PlainTest} from '../../report/plain-test';
-import {loadedMocha} from '../../runner/mocha-run';
+import type {PlainTest} from '../../feedback/report/plain-test';
+import {loadedMocha} from '../../runner/mocha/mocha-run';
 
 /** A larger process takes no further file, because it is slow to start other programs. */
 const MEMORY_BYTES_MAX = 700 * 2 ** 20;

@@ -12,7 +12,7 @@ import path from 'node:path';
 import {ifV8IsKnown} from '../../host/inline-little';
 import {root} from '../../host/register.js';
 import {toKitPath} from '../../parts/kit-files';
-import type {PlainTest} from '../../report/plain-test';
+import type {PlainTest} from '../../feedback/report/plain-test';
 import {CpuMeter} from './cpu-meter';
 import {idleCoresMeter} from '../../runner/idle-cores';
 import {testedPart} from '../../runner/spec-choice';

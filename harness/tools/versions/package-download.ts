@@ -14,8 +14,8 @@ import {extract} from 'tar-stream';
 import {sealFolder} from '../../system/cache-folder';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
-import {run} from '../../system/run-command';
-import type {Ran} from '../../system/run-command';
+import {run} from '../../system/processes/run-command';
+import type {Ran} from '../../system/processes/run-command';
 
 /** A version is not available, for the reason in the message. */
 export class NotToBeHad extends Error {

@@ -7,12 +7,12 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {samplesFolder} from '../../instructor/grader/make-samples';
+import {samplesFolder} from '../../gradebook/grading/make-samples';
 import {root} from '../../host/register.js';
-import type {Grade} from '../../instructor/model/grade';
-import {sandboxKey} from '../../instructor/model/sandbox-identity';
-import {run} from '../../system/run-command';
-import type {Program, Ran} from '../../system/run-command';
+import type {Grade} from '../../grade/model/grade';
+import {sandboxKey} from '../../grade/model/sandbox-identity';
+import {run} from '../../system/processes/run-command';
+import type {Program, Ran} from '../../system/processes/run-command';
 import type {NodeBinary} from './versions-binaries';
 import {ATTACKS_BY_NODE} from './versions-sizes';
 import type {GradedSample, Size} from './versions-sizes';

@@ -11,7 +11,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import type {Readable} from 'node:stream';
-import {freePorts} from '../../runtime/free-ports';
+import {freePorts} from '../../extras/real-cluster/free-ports';
 
 const SERVERS = 3;
 /** A server takes a snapshot when its records are a megabyte. */

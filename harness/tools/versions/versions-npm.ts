@@ -7,8 +7,8 @@
  */
 import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
-import {run} from '../../system/run-command';
-import type {Ran} from '../../system/run-command';
+import {run} from '../../system/processes/run-command';
+import type {Ran} from '../../system/processes/run-command';
 import {copyKit, shareCompiledFiles} from './kit-copy';
 import {Binaries} from './versions-binaries';
 import type {NodeBinary, PackagedTool} from './versions-binaries';

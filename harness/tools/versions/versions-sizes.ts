@@ -42,12 +42,12 @@ export const ATTACKS_BY_NODE: readonly string[] = [
 
 export const PLAIN: Size = {
   labs: ['1', '5'], labsOnWindows: ['1'], graded: COMMIT, gradedOnWindows: LOG,
-  watchdogTests: ['tests/kit/host/watchdog.long.spec.ts'], install: [],
+  watchdogTests: ['tests/kit/host/limits/watchdog.long.spec.ts'], install: [],
 };
 
 export const QUICK: Size = {
   labs: ['1', '5', '--grep', 'random', '--seeds', '2'], labsOnWindows: ['1', '--grep', 'grows'],
   graded: CHEAPEST, gradedOnWindows: CHEAPEST,
-  watchdogTests: ['tests/kit/host/watchdog.long.spec.ts', '--grep', 'a step'],
+  watchdogTests: ['tests/kit/host/limits/watchdog.long.spec.ts', '--grep', 'a step'],
   install: ['--omit=dev'],
 };

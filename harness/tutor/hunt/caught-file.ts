@@ -2,11 +2,11 @@
  * A story that caught a mistake, as a file that a student hands in: `tests/hunt-4-2.ts`.
  *
  * It is TypeScript, since nothing else is taken of a submission. Nobody runs it: its text is read.
- * Read next: hunt.ts, which writes it; ../../instructor/exams/caught-in.ts.
+ * Read next: hunt.ts, which writes it; ../../gradebook/exams/caught-in.ts.
  */
 import type {Lab} from '../../scenario/labs';
-import {writeStory} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {writeStory} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 
 /** Within the folder of a student's code. */
 export function caughtFileOf({number: lab}: Pick<Lab, 'number'>, mistake: number): string {

@@ -7,7 +7,7 @@
 import path from 'node:path';
 import {InProcessHost} from '../../host/in-process-host';
 import {userFolder} from '../../host/folders.js';
-import {Watchdog} from '../../host/watchdog';
+import {Watchdog} from '../../host/limits/watchdog';
 import {readCaught} from './caught-file';
 import {Hunt, nextToCatch} from './hunt';
 import type {HuntOptions} from './hunt';
@@ -20,17 +20,17 @@ import {endingOf} from '../play/ending';
 import {Game} from '../play/game';
 import {playInTerminal} from '../play/terminal';
 import {readStory} from '../../protocols';
-import {PLAIN, tidy} from '../../report/look';
+import {PLAIN, tidy} from '../../feedback/report/look';
 import {folderOf, isSearched} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {defaultSubjectName, findSubject} from '../../scenario/subject';
-import {UnreadableStory} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {UnreadableStory} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {labOfCommand} from '../../cli/lab-of-command';
 import {leave} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {servedUntilStopped} from '../play/served-page';
-import {isStoryFile, readSavedFile, storyIn} from '../../runner/story-file';
+import {isStoryFile, readSavedFile, storyIn} from '../../runner/replay/story-file';
 import {WrongUse} from '../../system/wrong-use';
 
 export interface HuntCommandOptions {

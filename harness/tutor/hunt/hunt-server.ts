@@ -6,8 +6,8 @@
 import {Game} from '../play/game';
 import type {Answer} from '../play/page-server';
 import {PlayServer} from '../play/play-server';
-import {html} from '../../report/markup';
-import type {Markup} from '../../report/markup';
+import {html} from '../../feedback/report/markup';
+import type {Markup} from '../../feedback/report/markup';
 import {Hunt, nextToCatch} from './hunt';
 import {beginningIn} from './hunted-servers';
 

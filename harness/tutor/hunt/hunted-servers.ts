@@ -15,10 +15,10 @@ import {scenarioOf} from '../../scenario/played-story';
 import {resultOfRun} from '../../scenario/results';
 import {runSeed} from '../../scenario/run';
 import type {Subject} from '../../scenario/subject';
-import {passedOverLines} from '../../stories/passed-over-acts';
-import {StoryPlayer} from '../../stories/play-story';
-import {UnreadableStory} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {passedOverLines} from '../../scenario/stories/passed-over-acts';
+import {StoryPlayer} from '../../scenario/stories/play-story';
+import {UnreadableStory} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import type {Builds, HuntedLab} from './hunted';
 
 export interface HuntedServers {

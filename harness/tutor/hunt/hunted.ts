@@ -3,13 +3,13 @@
  *
  * A students' copy has them in a packed file for each lab, so that nobody reads by accident what
  * the mistakes are. The kit makes them when they are needed.
- * Read next: instructor/handout/hunt/planted.ts, which no copy has; hunted-servers.ts, which runs
+ * Read next: handout/hunt/planted.ts, which no copy has; hunted-servers.ts, which runs
  * them.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
-import {isSelfStudy} from '../../scenario/course';
+import {isSelfStudy} from '../../scenario/course/course';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {shellOption} from '../../system/shell-option';

@@ -3,13 +3,13 @@
  *
  * An address is `state-v2-`, the deflated story in base64url, and a checksum. The first version had
  * only `state-` and the story. No deflated text begins with 'v2', so the two cannot be confused.
- * Read next: play/play-command.ts and site/engine/live-cluster.ts, which take it.
+ * Read next: play/play-command.ts and extras/site/engine/live-cluster.ts, which take it.
  */
 import {Inflate, deflateSync, strToU8} from 'fflate';
 import {Buffer, hexDigest} from '../../host/surroundings';
 import {readStory} from '../../protocols';
-import {UnreadableStory, durationOfActs, writeStory} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {UnreadableStory, durationOfActs, writeStory} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 
 const START = 'state-';
 const VERSION = 'v2-';

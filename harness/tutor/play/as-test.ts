@@ -7,9 +7,9 @@
 import {usual} from '../../protocols';
 import {findLab, isWarmUp} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
-import {withoutDigest} from '../../stories/message-names';
-import {digestOf, writeAct} from '../../stories/story';
-import type {AnyAct, OwnTimers, Story} from '../../stories/story';
+import {withoutDigest} from '../../scenario/stories/message-names';
+import {digestOf, writeAct} from '../../scenario/stories/story';
+import type {AnyAct, OwnTimers, Story} from '../../scenario/stories/story';
 import {testCommandHere} from '../../system/npm-test';
 import type {Game} from './game';
 

@@ -5,9 +5,9 @@
  * script still plays. With its script the page shows the buttons of one server at a time.
  * Read next: page.ts; offers.ts.
  */
-import {menu, panel} from '../../picture/panels';
-import {countOf, html} from '../../report/markup';
-import type {Content, Markup} from '../../report/markup';
+import {menu, panel} from '../../feedback/picture/panels';
+import {countOf, html} from '../../feedback/report/markup';
+import type {Content, Markup} from '../../feedback/report/markup';
 import type {Offer} from '../../scenario/protocol';
 import type {Moment, SeenMessage, SeenServer} from './moment';
 import {WRITTEN, offersFor} from './offers';

@@ -1,11 +1,11 @@
 /**
  * Words for a rule that broke, or for why nothing can follow: those that a test would print.
  *
- * Read next: report/render-failure.ts.
+ * Read next: feedback/failure/render-failure.ts.
  */
-import {PLAIN} from '../../report/look';
-import {notWrittenYet} from '../../report/not-written';
-import {FAILURE_WIDTH, renderFailure} from '../../report/render-failure';
+import {PLAIN} from '../../feedback/report/look';
+import {notWrittenYet} from '../../feedback/report/not-written';
+import {FAILURE_WIDTH, renderFailure} from '../../feedback/failure/render-failure';
 import {labNumbered} from '../../scenario/labs';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {wrap} from '../../world/text-layout';

@@ -3,10 +3,10 @@
  *
  * Read next: saved-page.ts; game-timeline.ts.
  */
-import {failedTimeline} from '../../picture/failed-timeline';
-import type {ShownRun} from '../../picture/packed-run';
-import type {Stop, Timeline} from '../../picture/timeline';
-import {TimelineRecorder} from '../../picture/timeline-recorder';
+import {failedTimeline} from '../../feedback/picture/failed-timeline';
+import type {ShownRun} from '../../feedback/picture/packed-run';
+import type {Stop, Timeline} from '../../feedback/picture/timeline';
+import {TimelineRecorder} from '../../feedback/picture/timeline-recorder';
 import type {Trace} from '../../world/trace';
 import type {Game, Place} from './game';
 import type {Played} from './live-run';

@@ -3,13 +3,13 @@
  *
  * Promises: a run that has only grown is not read again, and one that is the same is not packed
  * again. So a cluster can run for minutes.
- * Read next: picture/timeline-recorder.ts; page.ts.
+ * Read next: feedback/picture/timeline-recorder.ts; page.ts.
  */
-import {packRuns} from '../../picture/packed-run';
-import type {ShownRun} from '../../picture/packed-run';
-import {cursorAtTime} from '../../picture/timeline';
-import type {Cursor, Stop} from '../../picture/timeline';
-import type {TimelineRecorder} from '../../picture/timeline-recorder';
+import {packRuns} from '../../feedback/picture/packed-run';
+import type {ShownRun} from '../../feedback/picture/packed-run';
+import {cursorAtTime} from '../../feedback/picture/timeline';
+import type {Cursor, Stop} from '../../feedback/picture/timeline';
+import type {TimelineRecorder} from '../../feedback/picture/timeline-recorder';
 import type {Trace} from '../../world/trace';
 import type {Game, Place} from './game';
 import {timelineOfRun} from './game-runs';

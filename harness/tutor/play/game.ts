@@ -7,8 +7,8 @@
  * Read next: live-run.ts; play-server.ts.
  */
 import {readActs} from '../../protocols';
-import {serversIn, writeAct} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {serversIn, writeAct} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {LiveRun} from './live-run';
 import type {LiveOptions, Played} from './live-run';
 import type {Instant, RunBefore} from './run-before';

@@ -10,7 +10,7 @@ import {allLabs} from '../../scenario/labs';
 import {scenarioOf} from '../../scenario/played-story';
 import {runSeed} from '../../scenario/run';
 import {refuseAbsentLabs} from '../../cli/absent-labs';
-import {storyIn} from '../../runner/story-file';
+import {storyIn} from '../../runner/replay/story-file';
 import type {Playable} from './what-to-play';
 
 /** Figure 8 explains a rule of lab 4, where nobody has written an election yet. */

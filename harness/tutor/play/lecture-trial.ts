@@ -5,9 +5,9 @@
  * roles, terms and logs at every caption.
  * Read next: recordings.ts; show-recording.ts.
  */
-import {entriesByIndex, stateAt} from '../../picture/frame';
-import type {ShownRun} from '../../picture/packed-run';
-import {cursorAtTime} from '../../picture/timeline';
+import {entriesByIndex, stateAt} from '../../feedback/picture/frame';
+import type {ShownRun} from '../../feedback/picture/packed-run';
+import {cursorAtTime} from '../../feedback/picture/timeline';
 import {BEFORE_ELECTIONS} from './lectures';
 import type {LiveOptions} from './live-run';
 import {readRecording} from './recordings';

@@ -8,9 +8,9 @@ import type {AnyScene} from '../../scenario/definition';
 import type {ServerRow} from '../../scenario/outcome';
 import type {ServerDetails} from '../../scenario/protocol';
 import type {SentMessage} from '../../cluster/message-pattern';
-import {PASSED_OVER} from '../../stories/play-story';
-import type {StoryPlayer} from '../../stories/play-story';
-import {nameOfMessage, screenText} from '../../stories/message-names';
+import {PASSED_OVER} from '../../scenario/stories/play-story';
+import type {StoryPlayer} from '../../scenario/stories/play-story';
+import {nameOfMessage, screenText} from '../../scenario/stories/message-names';
 import type {Trace} from '../../world/trace';
 
 export interface SeenServer extends ServerDetails {

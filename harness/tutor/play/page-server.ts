@@ -8,8 +8,8 @@
 import {EventEmitter, once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import {bundleForBrowser} from '../../picture/browser-bundle';
-import {PAGE_STYLE_SHEET} from '../../picture/page-style';
+import {bundleForBrowser} from '../../feedback/picture/browser-bundle';
+import {PAGE_STYLE_SHEET} from '../../feedback/picture/page-style';
 import {computedOnce} from '../../system/computed-once';
 import {KeyedServer, leadTo} from './keyed-server';
 import type {Answer, KeyedRequest} from './keyed-server';

@@ -2,18 +2,18 @@
  * The page that somebody plays on: the whole of it, and the part that changes with every act.
  *
  * Promises: whatever student code says is text. The page loads nothing but its style and script.
- * Read next: picture/panels.ts, the views; controls.ts; play-server.ts.
+ * Read next: feedback/picture/panels.ts, the views; controls.ts; play-server.ts.
  */
-import {PAGE_META} from '../../picture/file-page';
-import {packedElement} from '../../picture/packed-run';
+import {PAGE_META} from '../../feedback/picture/file-page';
+import {packedElement} from '../../feedback/picture/packed-run';
 import {
   VIEW_BUTTONS, captionLines, gridPanel, menu, operationsPanel, ringPanel, stepsPanel, timePanel,
-} from '../../picture/panels';
-import type {Showing, Transport} from '../../picture/panels';
-import {NO_FILTER} from '../../picture/step-rows';
-import type {StepFilter} from '../../picture/step-rows';
-import {constant, html} from '../../report/markup';
-import type {Content, Markup} from '../../report/markup';
+} from '../../feedback/picture/panels';
+import type {Showing, Transport} from '../../feedback/picture/panels';
+import {NO_FILTER} from '../../feedback/picture/step-rows';
+import type {StepFilter} from '../../feedback/picture/step-rows';
+import {constant, html} from '../../feedback/report/markup';
+import type {Content, Markup} from '../../feedback/report/markup';
 import {addressOf} from './address';
 import {actForm, mailPanel, serverControls} from './controls';
 import {brokenOf, endingOf} from './ending';
@@ -24,7 +24,7 @@ import {lectureTitle} from './lectures';
 import type {About} from './offers';
 import {THE_END} from './run-before';
 import {goForm, otherStoryMenu, placeInWords, storyMenu} from './story-menu';
-import {labHeading} from '../../stories/lab-words';
+import {labHeading} from '../../scenario/stories/lab-words';
 
 export interface PlayedPage extends About {
   readonly game: Game;

@@ -5,7 +5,7 @@
  * Ctrl-C. When a file of the subject is saved, the same story runs on the new code.
  * Read next: play-server.ts; game.ts; what-to-play.ts.
  */
-import {Watchdog} from '../../host/watchdog';
+import {Watchdog} from '../../host/limits/watchdog';
 import {openGame} from './lecture-game';
 import {chooseLecture} from './lecture-trial';
 import {LECTURES} from './lectures';
@@ -17,16 +17,16 @@ import type {ModelOptions} from './model/model-game';
 import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
-import {PLAIN} from '../../report/look';
+import {PLAIN} from '../../feedback/report/look';
 import {wholeNumber, withProgramFor} from '../../cli/options';
-import {expectLabsOfPrograms} from '../../programs/home-program';
-import {warnOfStaleBuild} from '../../programs/stale-build';
+import {expectLabsOfPrograms} from '../../scenario/programs/home-program';
+import {warnOfStaleBuild} from '../../scenario/programs/stale-build';
 import {hostFor} from '../../runner/subject-host';
 import {findLab} from '../../scenario/labs';
 import {labNameOfStory} from '../../scenario/played-story';
 import {registry} from '../../scenario/registry';
 import {findSubject} from '../../scenario/subject';
-import type {AnyAct, Story} from '../../stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {FolderWatch} from '../../system/folder-watch';
 import {WrongUse} from '../../system/wrong-use';
 import {escapeControls} from '../../world/text-layout';

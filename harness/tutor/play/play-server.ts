@@ -3,8 +3,8 @@
  *
  * Read next: page-server.ts, which decides who may see it; page.ts.
  */
-import {readStepFilter} from '../../picture/step-rows';
-import {UnreadableStory, writeStory} from '../../stories/story';
+import {readStepFilter} from '../../feedback/picture/step-rows';
+import {UnreadableStory, writeStory} from '../../scenario/stories/story';
 import {asTest} from './as-test';
 import {lineOf} from './controls';
 import {GameTimelines} from './game-timeline';

@@ -2,14 +2,14 @@
  * Records a run with a stop after each step, so that a page can play it.
  *
  * Promises: the run's story repeats it exactly. So a visitor can take over a run of the model.
- * Read next: model/demonstrations.ts and site/lectures/model-lectures.ts, which have steps.
+ * Read next: model/demonstrations.ts and extras/site/lectures/model-lectures.ts, which have steps.
  */
 import {InProcessHost} from '../../host/in-process-host';
-import type {Stop, Timeline} from '../../picture/timeline';
+import type {Stop, Timeline} from '../../feedback/picture/timeline';
 import type {Subject} from '../../scenario/subject';
-import {passedOverLines} from '../../stories/passed-over-acts';
-import {writeStory} from '../../stories/story';
-import type {AnyAct, Story} from '../../stories/story';
+import {passedOverLines} from '../../scenario/stories/passed-over-acts';
+import {writeStory} from '../../scenario/stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {timelineOfRun} from './game-runs';
 import {LiveRun} from './live-run';
 import {MODEL_LAB, modelSubject} from './model/model-subject';

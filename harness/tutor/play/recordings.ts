@@ -2,12 +2,13 @@
  * Reads the lectures as the reference played them. They need no lab and no solution.
  *
  * Promises: a recording holds what the picture draws, and no code or disk records.
- * Read next: lecture-trial.ts; tests/kit/play/lectures.long.spec.ts, which writes the recordings.
+ * Read next: lecture-trial.ts; tests/kit/tutor/play/lectures.long.spec.ts, which writes the
+ * recordings.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {ShownRun} from '../../picture/packed-run';
-import {html} from '../../report/markup';
+import type {ShownRun} from '../../feedback/picture/packed-run';
+import {html} from '../../feedback/report/markup';
 import {WrongUse} from '../../system/wrong-use';
 import {LECTURES, lectureTitle} from './lectures';
 import {pageOfRuns} from './saved-page';

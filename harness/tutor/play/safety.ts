@@ -3,7 +3,7 @@
  *
  * Read next: protocols/raft/stories/damage-watch.ts, which defines "confirmed" and "lost".
  */
-import {lastReached} from '../../picture/timeline';
+import {lastReached} from '../../feedback/picture/timeline';
 import type {Played} from './live-run';
 
 /** The findings of the checks at one time. */

@@ -2,20 +2,20 @@
  * A game as one file, for a lecture: its whole way, to step through with the arrow keys.
  *
  * Promises: it needs nothing but itself, and no kit. A lecture has all its endings in it.
- * Read next: picture/file-page.ts; page.ts.
+ * Read next: feedback/picture/file-page.ts; page.ts.
  */
-import {FILE_TRANSPORT, pageAsFile} from '../../picture/file-page';
-import {packRuns, packedElement} from '../../picture/packed-run';
-import type {ShownRun} from '../../picture/packed-run';
+import {FILE_TRANSPORT, pageAsFile} from '../../feedback/picture/file-page';
+import {packRuns, packedElement} from '../../feedback/picture/packed-run';
+import type {ShownRun} from '../../feedback/picture/packed-run';
 import {
   VIEW_BUTTONS, captionLines, gridPanel, operationsPanel, protectNames, ringPanel, stepsPanel,
   timePanel,
-} from '../../picture/panels';
-import type {Showing} from '../../picture/panels';
-import {NO_FILTER} from '../../picture/step-rows';
-import {cursorAtTime} from '../../picture/timeline';
-import {html} from '../../report/markup';
-import type {Markup} from '../../report/markup';
+} from '../../feedback/picture/panels';
+import type {Showing} from '../../feedback/picture/panels';
+import {NO_FILTER} from '../../feedback/picture/step-rows';
+import {cursorAtTime} from '../../feedback/picture/timeline';
+import {html} from '../../feedback/report/markup';
+import type {Markup} from '../../feedback/report/markup';
 import {runsOfGame} from './game-runs';
 import {heading, titleOf} from './page';
 import type {PlayedPage} from './page';

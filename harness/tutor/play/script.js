@@ -2,14 +2,15 @@
  * The script of `play`, `hunt` and `quiz`. It sends what a form says, puts the answer in its place,
  * and lets the cluster run. Except for Run and the moving views, the pages work without it.
  *
- * Read next: picture/viewer.js, which draws the views; page-server.ts, which hands it out.
+ * Read next: feedback/picture/viewer.js, which draws the views; page-server.ts, which hands it out.
  */
 'use strict';
-const {cursorAtTime} = require('../../picture/timeline');
-const {Viewer, byId, readingMs, showRunning, targetElement} = require('../../picture/viewer');
+const {cursorAtTime} = require('../../feedback/picture/timeline');
+const {Viewer, byId, readingMs, showRunning, targetElement} =
+  require('../../feedback/picture/viewer');
 
-/** @import {PlayerActions} from '../../picture/player-keys' */
-/** @import {DrawnFlight} from '../../picture/timeline' */
+/** @import {PlayerActions} from '../../feedback/picture/player-keys' */
+/** @import {DrawnFlight} from '../../feedback/picture/timeline' */
 /** @typedef {FormData | Record<string, string>} Fields */
 /** @typedef {HTMLInputElement & {typedFor?: string}} TypedInput */
 

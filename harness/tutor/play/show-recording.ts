@@ -4,11 +4,11 @@
  * Read next: recordings.ts; play-command.ts.
  */
 import {leave, print} from '../../cli/leave';
-import {entriesByIndex, stateAt} from '../../picture/frame';
-import {stateText} from '../../picture/ring';
-import {cursorAtTime} from '../../picture/timeline';
-import type {Stop, Timeline} from '../../picture/timeline';
-import {PLAIN, tidy} from '../../report/look';
+import {entriesByIndex, stateAt} from '../../feedback/picture/frame';
+import {stateText} from '../../feedback/picture/ring';
+import {cursorAtTime} from '../../feedback/picture/timeline';
+import type {Stop, Timeline} from '../../feedback/picture/timeline';
+import {PLAIN, tidy} from '../../feedback/report/look';
 import {alignColumns, wrap} from '../../world/text-layout';
 import {PageServer} from './page-server';
 import type {Answer} from './page-server';

@@ -3,11 +3,11 @@
  *
  * Read next: page.ts; game.ts.
  */
-import {menu} from '../../picture/panels';
-import {constant, html} from '../../report/markup';
-import type {Content, Markup} from '../../report/markup';
-import {withoutDigest} from '../../stories/message-names';
-import {writeAct} from '../../stories/story';
+import {menu} from '../../feedback/picture/panels';
+import {constant, html} from '../../feedback/report/markup';
+import type {Content, Markup} from '../../feedback/report/markup';
+import {withoutDigest} from '../../scenario/stories/message-names';
+import {writeAct} from '../../scenario/stories/story';
 import type {Game, Place} from './game';
 import {THE_END} from './run-before';
 

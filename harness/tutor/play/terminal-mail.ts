@@ -6,8 +6,8 @@
  * Promises: every listed line can be typed as it stands, with or without its number.
  * Read next: terminal.ts.
  */
-import {isSameScreenText} from '../../stories/message-names';
-import type {AnyAct} from '../../stories/story';
+import {isSameScreenText} from '../../scenario/stories/message-names';
+import type {AnyAct} from '../../scenario/stories/story';
 import type {Moment, SeenMessage} from './moment';
 
 /** A line means an act, or is answered with a text and changes nothing. */

@@ -5,11 +5,11 @@
  */
 import readline from 'node:readline';
 import {readActs} from '../../protocols';
-import type {Look} from '../../report/look';
-import {tidy} from '../../report/look';
-import {serverTable} from '../../report/server-table';
-import {UnreadableStory, writeAct, writeStory} from '../../stories/story';
-import type {AnyAct} from '../../stories/story';
+import type {Look} from '../../feedback/report/look';
+import {tidy} from '../../feedback/report/look';
+import {serverTable} from '../../feedback/failure/server-table';
+import {UnreadableStory, writeAct, writeStory} from '../../scenario/stories/story';
+import type {AnyAct} from '../../scenario/stories/story';
 import {asTest} from './as-test';
 import {brokenOf, endingOf} from './ending';
 import type {Game} from './game';

@@ -1,7 +1,7 @@
 /**
  * What a person wants to play with: a lab, a failing run, a story, or a state that somebody sent.
  *
- * Read next: play-command.ts; scenario/short-run.ts, for a run in a few steps.
+ * Read next: play-command.ts; scenario/reruns/short-run.ts, for a run in a few steps.
  */
 import {storyAt} from './address';
 import {lectureFor} from './lecture-game';
@@ -16,16 +16,16 @@ import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, findNamed, folderOf, isExplored, isLabName, isPlayed} from '../../scenario/labs';
 import type {Lab, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
-import {calmedRunOf, shortRunOf} from '../../scenario/short-run';
+import {calmedRunOf, shortRunOf} from '../../scenario/reruns/short-run';
 import {ranHere} from '../../scenario/diagnosis';
 import {readToken} from '../../scenario/token';
 import type {Token} from '../../scenario/token';
-import type {AnyAct, Story} from '../../stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import {refuseAbsentLabs} from '../../cli/absent-labs';
 import {wholeNumber} from '../../cli/options';
-import {isStoryFile, storyIn} from '../../runner/story-file';
-import {tokenIn} from '../../runner/token-file';
-import {scenarioNamed, sparedBy} from '../../runner/token-run';
+import {isStoryFile, storyIn} from '../../runner/replay/story-file';
+import {tokenIn} from '../../runner/replay/token-file';
+import {scenarioNamed, sparedBy} from '../../runner/replay/token-run';
 import {WrongUse} from '../../system/wrong-use';
 
 export interface AskedServers {

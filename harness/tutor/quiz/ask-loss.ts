@@ -4,7 +4,7 @@
  * Read next: which-message.ts; protocols/raft/questions/index.ts.
  */
 import {raftQuestions} from '../../protocols/raft/questions';
-import type {AnyAct} from '../../stories/story';
+import type {AnyAct} from '../../scenario/stories/story';
 import type {UnderWay} from './draw-moment';
 import type {Asking, MadeQuestion} from './question';
 import {whatHappens} from './what-happens';

@@ -6,7 +6,7 @@
  * Read next: lone-server.ts; own-lines.ts.
  */
 import type {SeenMessage} from '../play/moment';
-import type {AnyAct} from '../../stories/story';
+import type {AnyAct} from '../../scenario/stories/story';
 import {questionWith} from './choices';
 import type {UnderWay} from './draw-moment';
 import {drawLinesThatRan} from './lines-of-lab';

@@ -6,7 +6,7 @@
  * asked about what works.
  * Read next: question.ts; turns.ts; draw-moment.ts.
  */
-import {notWrittenYet} from '../../report/not-written';
+import {notWrittenYet} from '../../feedback/report/not-written';
 import type {Template} from '../../scenario/quiz-idea';
 import {Chance} from '../../world/chance';
 import {onlyLinesOf} from './lines-of-lab';

@@ -1,10 +1,10 @@
 /**
  * All that a person needs to answer a question, as text.
  *
- * Read next: question-text.ts; instructor/exams/sheet.ts.
+ * Read next: question-text.ts; gradebook/exams/sheet.ts.
  */
 import type {Moment} from '../play/moment';
-import {serverTable} from '../../report/server-table';
+import {serverTable} from '../../feedback/failure/server-table';
 import type {Shown, ShownServers} from './question';
 
 /** Columns: as wide as a side of paper. */

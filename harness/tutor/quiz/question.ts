@@ -6,7 +6,7 @@
  */
 import type {Moment, SeenServer} from '../play/moment';
 import type {IdeaText, Template} from '../../scenario/quiz-idea';
-import type {AnyAct, Story} from '../../stories/story';
+import type {AnyAct, Story} from '../../scenario/stories/story';
 import type {Chance} from '../../world/chance';
 import type {DrawnMoment} from './draw-moment';
 import type {OwnCode} from './own-code';

@@ -4,9 +4,9 @@
  * Read next: own-code.ts; make-questions.ts.
  */
 import {InProcessHost} from '../../host/in-process-host';
-import {ProcessHost} from '../../host/process-host';
+import {ProcessHost} from '../../host/process/process-host';
 import {Reach} from '../../host/reach';
-import {Watchdog} from '../../host/watchdog';
+import {Watchdog} from '../../host/limits/watchdog';
 import type {Subject} from '../../scenario/subject';
 import {keepFiles} from './kept-files';
 import type {Runs} from './make-questions';

@@ -4,7 +4,7 @@
  * Read next: make-questions.ts; quiz-in-terminal.ts.
  */
 import crypto from 'node:crypto';
-import {PLAIN, tidy} from '../../report/look';
+import {PLAIN, tidy} from '../../feedback/report/look';
 import {makeQuestions, whyNoQuestions} from './make-questions';
 import {WIDTH} from './picture';
 import {isAsked} from './question-sources';

@@ -5,8 +5,8 @@
  */
 import readline from 'node:readline';
 import {addressOf} from '../play/address';
-import type {Look} from '../../report/look';
-import {tidy} from '../../report/look';
+import type {Look} from '../../feedback/report/look';
+import {tidy} from '../../feedback/report/look';
 import {wrap} from '../../world/text-layout';
 import {WIDTH} from './picture';
 import type {Question} from './question';

@@ -3,20 +3,20 @@
  * happens.
  *
  * Promises: whatever student code says is text. Without its script the page works as well.
- * Read next: quiz-server.ts; picture/panels.ts.
+ * Read next: quiz-server.ts; feedback/picture/panels.ts.
  */
-import {packRuns, packedElement} from '../../picture/packed-run';
+import {packRuns, packedElement} from '../../feedback/picture/packed-run';
 import {
   DETAILS_BUTTON, gridPanel, panel, ringPanel, stepsPanel, timePanel,
-} from '../../picture/panels';
-import {NO_FILTER} from '../../picture/step-rows';
-import {cursorAtTime} from '../../picture/timeline';
-import {TimelineRecorder} from '../../picture/timeline-recorder';
+} from '../../feedback/picture/panels';
+import {NO_FILTER} from '../../feedback/picture/step-rows';
+import {cursorAtTime} from '../../feedback/picture/timeline';
+import {TimelineRecorder} from '../../feedback/picture/timeline-recorder';
 import {mailList} from '../play/controls';
 import {servedDocument} from '../play/page';
-import {constant, html} from '../../report/markup';
-import type {Markup} from '../../report/markup';
-import {serverRowsTable} from '../../report/trace-picture';
+import {constant, html} from '../../feedback/report/markup';
+import type {Markup} from '../../feedback/report/markup';
+import {serverRowsTable} from '../../feedback/failure/trace-picture';
 import type {Trace} from '../../world/trace';
 import {bookkeepingNotes, pictureOf} from './picture';
 import type {Choice, Question, ShownServers} from './question';

@@ -4,7 +4,7 @@
  * Read next: ask-loss.ts, ask-line.ts.
  */
 import type {SeenMessage} from '../play/moment';
-import type {AnyAct} from '../../stories/story';
+import type {AnyAct} from '../../scenario/stories/story';
 import type {UnderWay} from './draw-moment';
 import type {OwnLine} from './own-lines';
 import type {Asking, MadeQuestion, ShownServers} from './question';

@@ -6,9 +6,9 @@
  * Read next: attack.ts; trial.ts.
  */
 import {expect} from 'chai';
-import {findDeno} from '../../../harness/instructor/grader/sandbox/deno';
-import type {SandboxOptions} from '../../../harness/instructor/grader/sandbox/sandbox';
-import type {Grade, SandboxReport} from '../../../harness/instructor/model/grade';
+import {findDeno} from '../../../harness/grade/sandbox/deno';
+import type {SandboxOptions} from '../../../harness/grade/sandbox/sandbox';
+import type {Grade, SandboxReport} from '../../../harness/grade/model/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';

@@ -2,14 +2,14 @@
  * A submission names the reference and a hidden test as the place of its error, and gets no line
  * of them. Its feedback quotes only what it has handed in.
  *
- * Read next: harness/instructor/reports/graded-quotes.ts; trial.ts.
+ * Read next: harness/grade/cards/graded-quotes.ts; trial.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import type {Grade, ScenarioGrade} from '../../../harness/instructor/model/grade';
-import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
+import type {Grade, ScenarioGrade} from '../../../harness/grade/model/grade';
+import {summaryOf} from '../../../harness/gradebook/reports/formats/summary';
 import type {Files} from './attack';
 import {Ground} from './ground';
 import {everyList, idleLog, readReference} from './pieces';

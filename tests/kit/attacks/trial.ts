@@ -5,17 +5,17 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {findIn} from '../../../harness/instructor/grader/engine/grade-submission';
-import {gradeAlone} from '../../../harness/instructor/points/grade-alone';
-import {KeptSandbox} from '../../../harness/instructor/grader/sandbox/kept-sandbox';
-import {CHECKER} from '../../../harness/instructor/grader/sandbox/limits';
-import {findSandbox} from '../../../harness/instructor/grader/sandbox/sandbox';
-import type {Sandbox, SandboxOptions} from '../../../harness/instructor/grader/sandbox/sandbox';
-import type {Stage} from '../../../harness/instructor/grader/sandbox/stage';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {findIn} from '../../../harness/grade/engine/grade-submission';
+import {gradeAlone} from '../../../harness/gradebook/points/grade-alone';
+import {KeptSandbox} from '../../../harness/grade/sandbox/kept-sandbox';
+import {CHECKER} from '../../../harness/grade/sandbox/limits';
+import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
+import type {Sandbox, SandboxOptions} from '../../../harness/grade/sandbox/sandbox';
+import type {Stage} from '../../../harness/grade/sandbox/stage';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {root} from '../../../harness/host/register.js';
-import type {Grade, SandboxReport} from '../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import type {Grade, SandboxReport} from '../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../harness/grade/model/policy';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';

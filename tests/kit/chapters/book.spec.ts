@@ -6,12 +6,12 @@
 import {expect} from 'chai';
 import {
   headingAnchor, withOnwardLines, writeContents,
-} from '../../../harness/instructor/handout/book/book-links';
+} from '../../../harness/handout/book/book-links';
 import {
   BOOK_PAGES, CONTENTS_PAGE, QUESTIONS_PAGE,
-} from '../../../harness/instructor/handout/book/book-pages';
+} from '../../../harness/handout/book/book-pages';
 import {isKitFile, listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {listChapterLectures} from '../../../harness/site/chapters/chapter-list';
+import {listChapterLectures} from '../../../harness/extras/site/chapters/chapter-list';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
 import {SYLLABUS} from '../../../harness/tutor/play/syllabus';
 import {expectFresh} from '../house/refresh/fresh-files';

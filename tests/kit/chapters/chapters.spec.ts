@@ -1,13 +1,13 @@
 /** The form of the chapters, and the copies that have them. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {labPage} from '../../../harness/instructor/handout/pages';
+import {choose} from '../../../harness/handout/choice';
+import {labPage} from '../../../harness/handout/pages/pages';
 import {isKitFile, listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {stepTextsIn, unitsOf} from '../../../harness/progress/units';
-import {html} from '../../../harness/report/markup';
-import {findPredictions} from '../../../harness/site/chapters/predictions';
-import {headingAnchor, renderMarkdown} from '../../../harness/site/markdown';
+import {stepTextsIn, unitsOf} from '../../../harness/feedback/progress/units';
+import {html} from '../../../harness/feedback/report/markup';
+import {findPredictions} from '../../../harness/extras/site/chapters/predictions';
+import {headingAnchor, renderMarkdown} from '../../../harness/extras/site/markdown';
 import {shippedLabs} from '../shipped-labs';
 import {allPageFigures} from '../../../harness/tools/figures/all-figures';
 

@@ -1,9 +1,9 @@
 /** A figure shows its partition, its flaw, and the names that its chapter uses. */
 import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {drawTimeDiagram} from '../../../harness/picture/time-diagram';
-import {ARRIVED} from '../../../harness/picture/timeline';
-import type {FigureData} from '../../../harness/player/figure-data';
+import {drawTimeDiagram} from '../../../harness/feedback/picture/time-diagram';
+import {ARRIVED} from '../../../harness/feedback/picture/timeline';
+import type {FigureData} from '../../../harness/tutor/player/figure-data';
 import {drawStill} from '../../../harness/tools/figures/draw-still';
 
 function readRecording(folder: string, name: string): FigureData {

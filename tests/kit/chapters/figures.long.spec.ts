@@ -6,7 +6,7 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {findPredictions} from '../../../harness/site/chapters/predictions';
+import {findPredictions} from '../../../harness/extras/site/chapters/predictions';
 import {allPageFigures} from '../../../harness/tools/figures/all-figures';
 import {drawSketch, drawStill} from '../../../harness/tools/figures/draw-still';
 import type {RunFigure} from '../../../harness/tools/figures/figure';

@@ -1,10 +1,10 @@
 /** The book's rules, questions and glossary lead to the sections that they promise. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {headingAnchor} from '../../../harness/instructor/handout/book/book-links';
+import {headingAnchor} from '../../../harness/handout/book/book-links';
 import {
   GLOSSARY_PAGE, QUESTIONS_PAGE, RULES_PAGE, RUNS_PAGE,
-} from '../../../harness/instructor/handout/book/book-pages';
+} from '../../../harness/handout/book/book-pages';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {allPageFigures} from '../../../harness/tools/figures/all-figures';
 import type {Figure} from '../../../harness/tools/figures/figure';

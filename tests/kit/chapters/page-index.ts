@@ -1,5 +1,5 @@
 /** Writes the list at the top of the common questions. */
-import {headingAnchor} from '../../../harness/instructor/handout/book/book-links';
+import {headingAnchor} from '../../../harness/handout/book/book-links';
 
 const INDEX_ITEM = /^ *- .*\]\(#.*\n/gm;
 

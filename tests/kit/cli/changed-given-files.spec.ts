@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {describeChangedGivenFiles} from '../../../harness/cli/changed-given-files';
-import {runGit} from '../../../harness/instructor/handout/copy-git';
-import {RECORD_FILE, releaseRecord} from '../../../harness/instructor/handout/release-record';
+import {runGit} from '../../../harness/handout/copy-git';
+import {RECORD_FILE, releaseRecord} from '../../../harness/handout/release-record';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../harness/system/write-files';
 

@@ -11,8 +11,8 @@ import os from 'node:os';
 import path from 'node:path';
 import {explain} from '../../../harness/cli/main';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {CannotWrite} from '../../../harness/instructor/journal/journal';
-import {bugAdvice} from '../../../harness/report/bug-advice';
+import {CannotWrite} from '../../../harness/gradebook/journal/journal';
+import {bugAdvice} from '../../../harness/feedback/report/bug-advice';
 import {flotilla} from './run-flotilla';
 
 const ofSystem = (code: string): Error => Object.assign(new Error(`${code}: no, write`), {code});

@@ -13,15 +13,16 @@ import {copyOf, flotilla} from './run-flotilla';
 const LOADED_MOST = 315;
 /** Other commands and protocols, and all that explains, shrinks or draws a failure. */
 const NOT_NEEDED = new RegExp([
-  'harness/(diagnosis|instructor|picture|programs|rules|runtime|tools|tutor)/',
+  'harness/(extras|grade|gradebook|handout|tools|tutor)/', 'harness/scenario/(programs|rules)/',
+  'harness/feedback/(diagnosis|failure|picture)/',
   'harness/cli/(coverage|explore|hand-in|replay|run|update|watch)',
   'harness/protocols/(?!raft/|index|given-files)',
   'harness/protocols/raft/questions/',
   'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
-  'harness/scenario/(bounded-runs|failing-story|harm|short)',
-  'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
-    'mocha-reporter|since-last-run|output|point-lines)',
-  'harness/runner/(told-in-short|other-reporter-run|spec-)',
+  'harness/scenario/reruns/(bounded-runs|failing-story|harm|short)',
+  'harness/feedback/report/(?!console-report|lab-report|look|report-ending|run-summary|' +
+    'scenario-list|mocha-reporter|since-last-run|output|point-lines)',
+  'harness/runner/(experiments/told-in-short|mocha/other-reporter-run|spec-)',
 ].join('|'));
 /** These labs' tests provoke errors in the student's code, and note their lines. */
 const LABS_WITH_STACKS = ['1', '2', '7'];

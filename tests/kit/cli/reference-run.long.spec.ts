@@ -4,7 +4,7 @@ import {EditedKit} from '../compatibility/manual/edited-kit';
 import {copyOf, flotilla} from './run-flotilla';
 
 const NOTE = 'This run tested the kit\'s own solution, in reference/.\nIt did not test skeleton/.';
-const KIT_SPEC = 'tests/kit/report/markup.spec.ts';
+const KIT_SPEC = 'tests/kit/feedback/report/markup.spec.ts';
 const EXAMPLE = 'tests/1-log/append.test.ts';
 
 const RUNS = [

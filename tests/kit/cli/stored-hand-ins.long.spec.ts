@@ -7,13 +7,13 @@ import os from 'node:os';
 import path from 'node:path';
 import {addCommands} from '../../../harness/cli/commands';
 import {root} from '../../../harness/host/register.js';
-import {journalFile} from '../../../harness/instructor/journal/journal';
+import {journalFile} from '../../../harness/gradebook/journal/journal';
 import {
   keepFiles, keptFolderBeside, keptFolderWithin,
-} from '../../../harness/instructor/journal/kept-files';
-import {withProgram} from '../../../harness/programs/home-program';
+} from '../../../harness/gradebook/journal/kept-files';
+import {withProgram} from '../../../harness/scenario/programs/home-program';
 import {findSubject} from '../../../harness/scenario/subject';
-import {checksumOf, submissionDigest} from '../../../harness/submission/checksum';
+import {checksumOf, submissionDigest} from '../../../harness/runner/submission/checksum';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {casesToTest} from '../full-size';
 import {flotilla} from './run-flotilla';

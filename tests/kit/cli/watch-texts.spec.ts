@@ -3,16 +3,16 @@ import {expect} from 'chai';
 import childProcess from 'node:child_process';
 import sinon from 'sinon';
 import {WatchLoop} from '../../../harness/cli/watch';
-import {SHORT_WAY} from '../../../harness/progress/ways';
-import {PLAIN} from '../../../harness/report/look';
-import {output} from '../../../harness/report/output';
+import {SHORT_WAY} from '../../../harness/feedback/progress/ways';
+import {PLAIN} from '../../../harness/feedback/report/look';
+import {output} from '../../../harness/feedback/report/output';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {RunProgress} from '../../../harness/runner/run-progress';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {passed} from '../report/trace-builder';
+import {passed} from '../feedback/report/trace-builder';
 import {copyOf} from './run-flotilla';
 
 describe('the line between the runs of a watch', () => {

@@ -4,8 +4,8 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {storyAt} from '../../../harness/tutor/play/address';
 import {findSubject} from '../../../harness/scenario/subject';
-import {writeStory} from '../../../harness/stories/story';
-import {Visitor} from '../site/engine/live-visitor';
+import {writeStory} from '../../../harness/scenario/stories/story';
+import {Visitor} from '../extras/site/engine/live-visitor';
 
 interface SharedAddress {
   readonly name: string;

@@ -7,12 +7,12 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {prepareMemberServers} from '../../../harness/runtime/members/member-servers';
-import {loadOwnServers} from '../../../harness/runtime/own-servers';
-import {TIMING_SERVERS} from '../../../harness/runtime/timing/timing-servers';
+import {prepareMemberServers} from '../../../harness/extras/real-cluster/members/member-servers';
+import {loadOwnServers} from '../../../harness/extras/real-cluster/own-servers';
+import {TIMING_SERVERS} from '../../../harness/extras/real-cluster/timing/timing-servers';
 import {findSubject} from '../../../harness/scenario/subject';
 import {casesToTest} from '../full-size';
-import {RealCluster} from '../runtime/real-cluster';
+import {RealCluster} from '../extras/real-cluster/real-cluster';
 import {releasesWith, unpacked} from './fixtures';
 
 /** A null is a key that was deleted. */

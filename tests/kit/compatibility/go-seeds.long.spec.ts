@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {flotilla} from '../cli/run-flotilla';
-import {useRecentGo} from '../go-labs/checkouts';
+import {useRecentGo} from '../extras/go-labs/checkouts';
 
 const FIXTURE = path.join(__dirname, 'fixtures/f79e97c2/go-seeds');
 const outputsBySeed =

@@ -1,10 +1,10 @@
 /** An update of a copy keeps the choices that its package.json has stored. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import type {AskedChoice} from '../../../harness/instructor/handout/carried-choice';
-import type {LastRelease} from '../../../harness/instructor/handout/releases';
-import {studentPackage} from '../../../harness/instructor/handout/student-package';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import type {AskedChoice} from '../../../harness/handout/carried-choice';
+import type {LastRelease} from '../../../harness/handout/releases';
+import {studentPackage} from '../../../harness/handout/student-package';
 import {fixture} from './fixtures';
 
 const NO_OPTIONS: AskedChoice = {

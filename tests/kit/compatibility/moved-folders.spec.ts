@@ -8,8 +8,8 @@ import path from 'node:path';
 import {finishUpdate} from '../../../harness/cli/finish-update.js';
 import {cacheFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
-import {choiceBehind} from '../../../harness/instructor/handout/carried-choice';
-import {beginAt, writeCopy} from '../../../harness/instructor/handout/write-copy';
+import {choiceBehind} from '../../../harness/handout/carried-choice';
+import {beginAt, writeCopy} from '../../../harness/handout/write-copy';
 import type {Part} from '../../../harness/parts/declaration';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {runUserGit} from '../../../harness/system/user-git';
@@ -42,7 +42,7 @@ function unzipInto(folder: string, zip: string): void {
 function copyDeclarations(kit: string): void {
   const places = [
     'package.json', 'tsconfig.json', 'harness/host', 'harness/parts', 'harness/system',
-    'harness/runtime', DECLARATION,
+    'harness/extras/real-cluster', DECLARATION,
   ];
   for (const place of places) {
     fs.cpSync(path.join(root, place), path.join(kit, place), {recursive: true});

@@ -7,7 +7,7 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {writeFiles} from '../submission/drawn-skeleton';
+import {writeFiles} from '../runner/submission/drawn-skeleton';
 import {filesBelow} from './archive';
 import {EXIT_LINES} from './exit-lines';
 import {RELEASES} from './fixtures';

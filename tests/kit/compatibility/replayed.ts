@@ -40,7 +40,10 @@ export class Replayer {
   constructor(private readonly kit: string, private readonly submission: () => string) {
     const {InProcessHost} = this.load<typeof import('../../../harness/host/in-process-host')>(
       'host/in-process-host');
-    const {Watchdog} = this.load<typeof import('../../../harness/host/watchdog')>('host/watchdog');
+    // Releases up to 0.13.0 have no folder limits/.
+    const limits = fs.existsSync(path.join(kit, 'harness/host/limits')) ? 'host/limits' : 'host';
+    const {Watchdog} =
+      this.load<typeof import('../../../harness/host/limits/watchdog')>(`${limits}/watchdog`);
     this.host = new InProcessHost({watchdog: Watchdog.start()});
   }
 

@@ -3,11 +3,13 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
-import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
-import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
-import type {Grade} from '../../../harness/instructor/model/grade';
-import {dueOn, printedBy, tickOnEachLook, TrialCourse} from '../course-folder/trial-course';
-import {problemsOf} from '../grade/reports/formats/grade-schema';
+import {
+  adjustPoints, extendDueDate,
+} from '../../../harness/gradebook/commands/course/course-adjust';
+import {withdrawHandIn} from '../../../harness/gradebook/commands/course/course-withdraw';
+import type {Grade} from '../../../harness/grade/model/grade';
+import {dueOn, printedBy, tickOnEachLook, TrialCourse} from '../gradebook/trials/trial-course';
+import {problemsOf} from '../gradebook/reports/formats/grade-schema';
 import {releasedResultSchema} from './result-schemas';
 
 interface Course {

@@ -6,7 +6,7 @@
 import type {Runner, Suite} from 'mocha';
 import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import {registry} from '../../../harness/scenario/registry';
 import {findSubject} from '../../../harness/scenario/subject';
 

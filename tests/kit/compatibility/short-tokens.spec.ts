@@ -9,7 +9,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
-import {Sparing, kindsOff, readSpared} from '../../../harness/scenario/sparing';
+import {Sparing, kindsOff, readSpared} from '../../../harness/scenario/reruns/sparing';
 import {readToken, replaysExactly} from '../../../harness/scenario/token';
 import {layOver} from '../mutants/lay-over';
 import type {Edit} from '../mutants/mutant';

@@ -6,12 +6,12 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {inlineExamples} from '../../../harness/instructor/handout/linked-examples';
-import {isUntouchedFrom} from '../../../harness/instructor/model/untouched';
+import {inlineExamples} from '../../../harness/handout/pages/linked-examples';
+import {isUntouchedFrom} from '../../../harness/grade/model/untouched';
 import {allLabs} from '../../../harness/scenario/labs';
-import {hashesIn} from '../../../harness/instructor/similarity/document';
-import {givenHashes} from '../../../harness/instructor/similarity/report';
-import {findUnitExamples} from '../../../harness/instructor/similarity/unit-examples';
+import {hashesIn} from '../../../harness/gradebook/similarity/document';
+import {givenHashes} from '../../../harness/gradebook/similarity/report';
+import {findUnitExamples} from '../../../harness/gradebook/similarity/unit-examples';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {filesBelow} from './archive';
 import {LAST_RELEASE, RELEASES, unpacked} from './fixtures';

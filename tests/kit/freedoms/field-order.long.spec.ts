@@ -13,7 +13,7 @@ import ts from 'typescript';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {compileAhead} from '../../../harness/host/register.js';
 import {testsCode} from '../../../harness/scenario/definition';
-import {isTableOrStory, runIfShort} from '../../../harness/scenario/bounded-runs';
+import {isTableOrStory, runIfShort} from '../../../harness/scenario/reruns/bounded-runs';
 import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';

@@ -8,7 +8,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, coreLabs, findLab, needsOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';

@@ -1,8 +1,8 @@
 /** Electives stand apart: in a folder of their own, and worth nothing unless a policy says so. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY, worthOf} from '../../../harness/instructor/model/policy';
-import {choose} from '../../../harness/submission/intake/choose';
-import {LAB_FILES} from '../../../harness/submission/intake/taken';
+import {DEFAULT_POLICY, worthOf} from '../../../harness/grade/model/policy';
+import {choose} from '../../../harness/runner/submission/intake/choose';
+import {LAB_FILES} from '../../../harness/runner/submission/intake/taken';
 import {findLab} from '../../../harness/scenario/labs';
 
 function takenOf(...names: readonly string[]): readonly string[] {

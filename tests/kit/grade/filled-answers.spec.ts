@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {examCommand} from '../../../harness/instructor/commands/exam';
+import {examCommand} from '../../../harness/gradebook/commands/exams/exam';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 describe('answers to an exam', () => {

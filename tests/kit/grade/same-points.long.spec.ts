@@ -11,11 +11,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import type {Grade} from '../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
-import {standingOf} from '../../../harness/progress/standing';
-import {findSiteCopy} from '../../../harness/site/site-copy';
-import {describeCopy} from '../../../harness/site/start-data';
+import type {Grade} from '../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../harness/grade/model/policy';
+import {standingOf} from '../../../harness/feedback/progress/standing';
+import {findSiteCopy} from '../../../harness/extras/site/site-copy';
+import {describeCopy} from '../../../harness/extras/site/start-data';
 import {readCacheFile} from '../../../harness/system/cache-file.js';
 import {listFilesDeep} from '../../../harness/system/folder-entries';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -46,7 +46,8 @@ const WORKS: readonly Work[] = [
 const GRADED = [5.6, 4.29];
 /** The cap is the same, and half of lab 4's steps are done. */
 const AT_HOME = [5.6, 5];
-const SCORING_ONLY = JSON.stringify(path.join(__dirname, 'run/fixtures/scoring-only.js'));
+const SCORING_ONLY =
+  JSON.stringify(path.join(__dirname, '../gradebook/grading/fixtures/scoring-only.js'));
 
 describe('the same work, with no policy,', () => {
   let folder = '';

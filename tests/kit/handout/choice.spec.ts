@@ -1,7 +1,7 @@
 /** Which labs are handed out, and how a mistake is answered. */
 import {expect} from 'chai';
-import {choose, isUnlocked, neededFiles} from '../../../harness/instructor/handout/choice';
-import {namesRefused} from '../../../harness/instructor/handout/names';
+import {choose, isUnlocked, neededFiles} from '../../../harness/handout/choice';
+import {namesRefused} from '../../../harness/handout/names';
 
 function numbers(labs: string | undefined): readonly number[] {
   return choose(labs).labs.map(({number}) => number);

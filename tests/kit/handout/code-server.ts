@@ -11,7 +11,7 @@ import path from 'node:path';
 import type {Browser, Locator, Page} from 'playwright-core';
 import {root} from '../../../harness/host/register.js';
 import {writeFilesInto} from '../../../harness/system/write-files';
-import {launch} from '../grade/reports/html/browser';
+import {launch} from '../gradebook/reports/html/browser';
 import {eventually} from '../waiting';
 
 const HOST = '127.0.0.1';

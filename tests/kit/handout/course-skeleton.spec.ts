@@ -1,6 +1,6 @@
 /** Tests which texts count as a course's skeleton. */
 import {expect} from 'chai';
-import {courseSkeleton} from '../../../harness/instructor/handout/course-skeleton';
+import {courseSkeleton} from '../../../harness/handout/course-skeleton';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';

@@ -8,7 +8,7 @@ import {readKitFile} from '../../../harness/parts/kit-files';
 import {unpack} from '../../../harness/tutor/hunt/hunted';
 import {flotilla} from '../cli/run-flotilla';
 import {EditedKit} from '../compatibility/manual/edited-kit';
-import {TrialCourse} from '../course-folder/trial-course';
+import {TrialCourse} from '../gradebook/trials/trial-course';
 
 describe('the releases of a course', () => {
   let trial: TrialCourse;

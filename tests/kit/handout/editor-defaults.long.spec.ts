@@ -5,15 +5,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {root} from '../../../harness/host/register.js';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {copyFiles} from '../../../harness/instructor/handout/copy-files';
-import type {CopyFiles} from '../../../harness/instructor/handout/copy-files';
-import {writeFiles} from '../../../harness/instructor/handout/write-copy';
+import {choose} from '../../../harness/handout/choice';
+import {copyFiles} from '../../../harness/handout/copy-files';
+import type {CopyFiles} from '../../../harness/handout/copy-files';
+import {writeFiles} from '../../../harness/handout/write-copy';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {submissionWarnings} from '../../../harness/submission/home-files';
+import {submissionWarnings} from '../../../harness/runner/submission/home-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {bySize, casesToTest} from '../full-size';
-import {makeScratchFolder} from '../submission/scratch-folder';
+import {makeScratchFolder} from '../runner/submission/scratch-folder';
 import {LanguageServer} from './language-server';
 
 const PREVIEW = 'vscode.markdown.preview.editor';
@@ -67,7 +67,7 @@ describe('the editor in a copy with only lab 12', () => {
     const copy = installCopy(copyFiles(choose('12')));
     const server = new LanguageServer(copy);
     try {
-      const usual = ['harness/runner/direct-replay.ts', 'harness/scenario/direct-tests.ts'];
+      const usual = ['harness/runner/replay/direct-replay.ts', 'harness/scenario/direct-tests.ts'];
       for (const file of usual) expect(fs.existsSync(path.join(copy, file)), file).to.equal(true);
       const files = bySize({usual, full: [...usual, 'skeleton/own-raft/raft.ts']});
       expect(await server.listErrors(files)).to.deep.equal([]);

@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import {filesOf} from '../../../harness/instructor/handout/choice';
+import {filesOf} from '../../../harness/handout/choice';
 import {
   commentedParts, withCommentsOf, withFullComments, withLinesIn,
-} from '../../../harness/instructor/handout/full-comments';
+} from '../../../harness/handout/full-comments';
 import {root} from '../../../harness/host/register.js';
 import {allLabs} from '../../../harness/scenario/labs';
 

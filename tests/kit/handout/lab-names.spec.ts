@@ -1,7 +1,7 @@
 /** The handout's table of commands offers other names for a lab, and each must mean that lab. */
 import {expect} from 'chai';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {handoutPage} from '../../../harness/instructor/handout/pages';
+import {choose} from '../../../harness/handout/choice';
+import {handoutPage} from '../../../harness/handout/pages/pages';
 import {findNamed} from '../../../harness/scenario/labs';
 import {shippedLabs} from '../shipped-labs';
 

@@ -1,20 +1,20 @@
 /** A step has the one command that `status` prints, and a Question has its answer. */
 import {expect} from 'chai';
-import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import {choose} from '../../../harness/instructor/handout/choice';
-import type {Choice} from '../../../harness/instructor/handout/choice';
-import {labPage} from '../../../harness/instructor/handout/pages';
-import type {LastRelease} from '../../../harness/instructor/handout/releases';
-import {studentPackage} from '../../../harness/instructor/handout/student-package';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import {choose} from '../../../harness/handout/choice';
+import type {Choice} from '../../../harness/handout/choice';
+import {labPage} from '../../../harness/handout/pages/pages';
+import type {LastRelease} from '../../../harness/handout/releases';
+import {studentPackage} from '../../../harness/handout/student-package';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {stepTextsIn, unitsOf} from '../../../harness/progress/units';
-import {fullTitleOf} from '../../../harness/report/scenario-list';
+import {stepTextsIn, unitsOf} from '../../../harness/feedback/progress/units';
+import {fullTitleOf} from '../../../harness/feedback/report/scenario-list';
 import {warmUp} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {shippedLabs} from '../shipped-labs';
 
 const COURSE = choose('0-13');
-/** A stage of a step has a command of its own. progress/stages.long.spec.ts runs those. */
+/** A stage of a step has a command of its own. feedback/progress/stages.long.spec.ts runs those. */
 const STAGE_COMMAND = /^npx flotilla test \w+ --step \d+ --grep "[^"]+"$/gm;
 const UNITS = unitsOf([warmUp, ...shippedLabs()], readKitFile);
 

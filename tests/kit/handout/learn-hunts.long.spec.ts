@@ -5,11 +5,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import {huntedIn} from '../../../harness/instructor/handout/choice';
-import {runGit} from '../../../harness/instructor/handout/copy-git';
-import {readLastRelease} from '../../../harness/instructor/handout/releases';
-import {splitCommand} from '../../../harness/programs/command-line';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import {huntedIn} from '../../../harness/handout/choice';
+import {runGit} from '../../../harness/handout/copy-git';
+import {readLastRelease} from '../../../harness/handout/releases';
+import {splitCommand} from '../../../harness/scenario/programs/command-line';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
 

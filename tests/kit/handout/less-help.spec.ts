@@ -1,11 +1,11 @@
 /** A course can leave out the folded rules. less-help.long.spec.ts tests the trial lines. */
 import {expect} from 'chai';
-import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {labPage} from '../../../harness/instructor/handout/pages';
-import type {LastRelease} from '../../../harness/instructor/handout/releases';
-import {studentPackage} from '../../../harness/instructor/handout/student-package';
-import {unitsOf} from '../../../harness/progress/units';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import {choose} from '../../../harness/handout/choice';
+import {labPage} from '../../../harness/handout/pages/pages';
+import type {LastRelease} from '../../../harness/handout/releases';
+import {studentPackage} from '../../../harness/handout/student-package';
+import {unitsOf} from '../../../harness/feedback/progress/units';
 import {readKit} from './sample-block';
 
 const FULL = choose('0-13');

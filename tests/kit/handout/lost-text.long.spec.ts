@@ -4,11 +4,11 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {runGit} from '../../../harness/instructor/handout/copy-git';
+import {runGit} from '../../../harness/handout/copy-git';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {edit} from '../cli/run-flotilla';
-import {fullStatus} from '../course-folder/status-text';
-import {dueOn, TrialCourse} from '../course-folder/trial-course';
+import {fullStatus} from '../gradebook/trials/status-text';
+import {dueOn, TrialCourse} from '../gradebook/trials/trial-course';
 
 const PAGE = 'labs/1-log/README.md';
 const NOTE = 'In our course you also hand in a design note.';

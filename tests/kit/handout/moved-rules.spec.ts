@@ -6,7 +6,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {commentedParts} from '../../../harness/instructor/handout/full-comments';
+import {commentedParts} from '../../../harness/handout/full-comments';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, folderOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';

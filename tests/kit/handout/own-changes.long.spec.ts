@@ -4,13 +4,13 @@ import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {mergeCourse} from '../../../harness/cli/update';
-import {runGit} from '../../../harness/instructor/handout/copy-git';
-import {listReleases} from '../../../harness/instructor/handout/releases';
-import {beginAt, writeCopy, writeFiles} from '../../../harness/instructor/handout/write-copy';
+import {runGit} from '../../../harness/handout/copy-git';
+import {listReleases} from '../../../harness/handout/releases';
+import {beginAt, writeCopy, writeFiles} from '../../../harness/handout/write-copy';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {printedBy} from '../course-folder/trial-course';
-import {makeScratchFolder} from '../submission/scratch-folder';
+import {printedBy} from '../gradebook/trials/trial-course';
+import {makeScratchFolder} from '../runner/submission/scratch-folder';
 import {skipBecause} from '../skip';
 import {filesOfRelease} from './tiny-release';
 

@@ -1,11 +1,11 @@
 /** Tests what a release takes from a course's skeleton/, and what it tells the instructor. */
 import {expect} from 'chai';
-import {confirmGivenCode} from '../../../harness/instructor/commands/given-code';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {withFullComments} from '../../../harness/instructor/handout/full-comments';
-import {OwnSkeleton} from '../../../harness/instructor/handout/own-skeleton';
-import {findSkeletonNews} from '../../../harness/instructor/handout/skeleton-news';
-import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import {confirmGivenCode} from '../../../harness/gradebook/commands/handout/given-code';
+import {choose} from '../../../harness/handout/choice';
+import {withFullComments} from '../../../harness/handout/full-comments';
+import {OwnSkeleton} from '../../../harness/handout/own-skeleton';
+import {findSkeletonNews} from '../../../harness/handout/skeleton-news';
+import {DEFAULT_POLICY} from '../../../harness/grade/model/policy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';

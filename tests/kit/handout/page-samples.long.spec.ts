@@ -8,7 +8,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {withLinesIn} from '../../../harness/instructor/handout/full-comments';
+import {withLinesIn} from '../../../harness/handout/full-comments';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {writeTestCommand} from '../../../harness/system/test-command';

@@ -6,8 +6,8 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {readStory} from '../../../harness/protocols';
-import {TraceTurns, effectsOf} from '../../../harness/report/trace-turns';
-import type {Turn} from '../../../harness/report/trace-turns';
+import {TraceTurns, effectsOf} from '../../../harness/feedback/failure/trace-turns';
+import type {Turn} from '../../../harness/feedback/failure/trace-turns';
 import {scenarioOf} from '../../../harness/scenario/played-story';
 import {runSeed} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';

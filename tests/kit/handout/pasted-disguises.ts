@@ -1,6 +1,6 @@
 /** The ways in which a student may disguise code that was pasted from the kit. */
 import {transformSync} from 'esbuild';
-import {findPastedCode} from '../../../harness/instructor/handout/pasted/find-pasted';
+import {findPastedCode} from '../../../harness/handout/pasted/find-pasted';
 
 const format = (code: string): string => transformSync(code).code;
 const rename = (code: string): string => code.replace(/(?<!\\)\b([a-z]|_\d+)\b/g, 'my_$1');

@@ -6,20 +6,20 @@ import os from 'node:os';
 import path from 'node:path';
 import {unzipSync} from 'fflate';
 import {finishUpdate} from '../../../harness/cli/finish-update.js';
-import {courseFrom} from '../../../harness/instructor/points/course-labs';
-import {remarksOn} from '../../../harness/instructor/reports/remarks';
-import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
-import type {AskedChoice} from '../../../harness/instructor/handout/carried-choice';
-import {nextRelease} from '../../../harness/instructor/handout/next-release';
-import type {NextRelease} from '../../../harness/instructor/handout/next-release';
-import {listReleases, readLastRelease} from '../../../harness/instructor/handout/releases';
-import {beginAt, writeCopy, writeFiles} from '../../../harness/instructor/handout/write-copy';
+import {courseFrom} from '../../../harness/gradebook/points/course-labs';
+import {remarksOn} from '../../../harness/gradebook/reports/remarks';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import type {AskedChoice} from '../../../harness/handout/carried-choice';
+import {nextRelease} from '../../../harness/handout/next-release';
+import type {NextRelease} from '../../../harness/handout/next-release';
+import {listReleases, readLastRelease} from '../../../harness/handout/releases';
+import {beginAt, writeCopy, writeFiles} from '../../../harness/handout/write-copy';
 import {root} from '../../../harness/host/register.js';
-import {take} from '../../../harness/instructor/intake/submission';
-import {DEFAULT_POLICY} from '../../../harness/instructor/model/policy';
+import {take} from '../../../harness/grade/intake/submission';
+import {DEFAULT_POLICY} from '../../../harness/grade/model/policy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {foundLab, foundLine, runBy, standingFrom} from '../grade/run/made-grades';
+import {foundLab, foundLine, runBy, standingFrom} from '../gradebook/grading/made-grades';
 
 const AS_BEFORE: AskedChoice = {
   labs: undefined, unlock: [], comments: undefined, assistant: undefined, hunts: false,

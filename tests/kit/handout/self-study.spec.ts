@@ -2,9 +2,9 @@
  * The pages of a copy for someone who learns alone, and of one for a course.
  */
 import {expect} from 'chai';
-import {assistantPage} from '../../../harness/instructor/handout/assistant-page';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {handoutPage, labPage, studentReadme} from '../../../harness/instructor/handout/pages';
+import {assistantPage} from '../../../harness/handout/pages/assistant-page';
+import {choose} from '../../../harness/handout/choice';
+import {handoutPage, labPage, studentReadme} from '../../../harness/handout/pages/pages';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 
 describe('a copy for self-study', () => {

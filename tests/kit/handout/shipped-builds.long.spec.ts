@@ -1,14 +1,14 @@
 /** The grader recognises today's builds of the reference, however a student disguises them. */
 import {expect} from 'chai';
-import {filesOf} from '../../../harness/instructor/handout/choice';
-import {sealedBuild} from '../../../harness/instructor/handout/sealed/sealed-build';
+import {filesOf} from '../../../harness/handout/choice';
+import {sealedBuild} from '../../../harness/handout/sealed/sealed-build';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {allLabs} from '../../../harness/scenario/labs';
 import {IS_REFRESHING, describeStale, refreshFile} from '../house/refresh/fresh-files';
 import {shippedLabs} from '../shipped-labs';
 import {DISGUISES, isListed} from './pasted-disguises';
 
-const RECORD = 'harness/instructor/handout/pasted/shipped-builds.json';
+const RECORD = 'harness/handout/pasted/shipped-builds.json';
 
 describe('the builds of the reference', () => {
   it('are found in every disguise', () => {

@@ -1,9 +1,9 @@
 /** A copy's pages offer the short way only if the copy's learner can take it. */
 import {expect} from 'chai';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {handoutPage, labPage, studentReadme} from '../../../harness/instructor/handout/pages';
+import {choose} from '../../../harness/handout/choice';
+import {handoutPage, labPage, studentReadme} from '../../../harness/handout/pages/pages';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {SHORT_WAY} from '../../../harness/progress/ways';
+import {SHORT_WAY} from '../../../harness/feedback/progress/ways';
 import {findLab} from '../../../harness/scenario/labs';
 import {estimatedHours, pagesWithSteps} from '../house/lab-hours';
 

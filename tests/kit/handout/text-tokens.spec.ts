@@ -1,7 +1,7 @@
 /** The quick way through a text finds the tokens that the pattern describes. */
 import {expect} from 'chai';
 import * as fc from 'fast-check';
-import {hashTokens, listTokens} from '../../../harness/instructor/handout/text-tokens';
+import {hashTokens, listTokens} from '../../../harness/handout/text-tokens';
 
 const ASCII = Array.from({length: 128}, (_, code) => String.fromCharCode(code));
 const PIECES =

@@ -1,6 +1,6 @@
 /** A piece of a text is found again however it was dressed. */
 import {expect} from 'chai';
-import {TokenWindows} from '../../../harness/instructor/handout/token-windows';
+import {TokenWindows} from '../../../harness/handout/token-windows';
 
 const SECRET = `
 export function majorityOf(matchIndexes: readonly number[], lastIndex: number): number {

@@ -1,14 +1,14 @@
 /**
  * Which edits in a kit's folder are counted as part of a copy.
  *
- * Read next: harness/instructor/handout/uncommitted.ts.
+ * Read next: harness/handout/uncommitted.ts.
  */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {countUncommitted} from '../../../harness/instructor/handout/uncommitted';
+import {countUncommitted} from '../../../harness/handout/uncommitted';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const COPY = new Set([

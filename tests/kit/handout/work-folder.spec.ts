@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {runGit} from '../../../harness/instructor/handout/copy-git';
-import {takeWorkFolder} from '../../../harness/instructor/handout/work-folder';
+import {runGit} from '../../../harness/handout/copy-git';
+import {takeWorkFolder} from '../../../harness/handout/work-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {makeScratchFolder} from '../submission/scratch-folder';
+import {makeScratchFolder} from '../runner/submission/scratch-folder';
 
 describe('the work folder of a release', () => {
   let course = '';

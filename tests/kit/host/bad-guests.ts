@@ -1,7 +1,7 @@
 /**
  * Programs in the place of process-guest.js that do what no honest one does.
  *
- * Read next: process-host.long.spec.ts.
+ * Read next: process/process-host.long.spec.ts.
  */
 import {writeFiles} from './broken-subject';
 

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {makeScratchFolder} from '../submission/scratch-folder';
+import {makeScratchFolder} from '../runner/submission/scratch-folder';
 
 describe('the compiler of a submission', () => {
   it('cuts no answer that is larger than its pipe, also with ts-node', () => {

@@ -1,11 +1,11 @@
 /**
  * Counting finds an endless loop in its first run and names its line, whatever the loop calls.
  *
- * Read next: harness/host/work-limit.ts.
+ * Read next: harness/host/limits/work-limit.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {StudentBoxes} from './student-boxes';
 
 /** Takes much longer than the loops around it. */

@@ -3,7 +3,7 @@
  * Tests at home run without these limits, so only grading would meet them.
  */
 import {expect} from 'chai';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';

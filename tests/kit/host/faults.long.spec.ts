@@ -2,7 +2,7 @@
  * What a student reads when something goes wrong in a server: the text, the line, and that the next
  * world on the same host runs as if nothing had happened.
  *
- * Read next: harness/scenario/fault-watch.ts.
+ * Read next: harness/scenario/errors/fault-watch.ts.
  */
 import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';

@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {markCodes} from '../../../harness/instructor/exams/marked-code';
+import {markCodes} from '../../../harness/gradebook/exams/marked-code';
 import {usesNode} from '../../../harness/host/fresh-realm';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {RAFT_FILES} from '../../../harness/protocols/given-files';
 import {compile, root} from '../../../harness/host/register.js';
 import {StudentBoxes} from './student-boxes';

@@ -4,12 +4,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {
   BOX_GLOBALS, LANGUAGE_GLOBALS, MEMBERS_BY_OWNER, MODULES,
-} from '../../../harness/host/allow-list';
-import {describeAllowedBuiltins} from '../../../harness/host/box-builtins';
+} from '../../../harness/host/globals/allow-list';
+import {describeAllowedBuiltins} from '../../../harness/host/globals/box-builtins';
 import type {Json} from '../../../harness/host/json';
-import {listAdvisedNames} from '../../../harness/host/refusals';
+import {listAdvisedNames} from '../../../harness/host/globals/refusals';
 import {root} from '../../../harness/host/register.js';
-import {checkTypes} from '../../../harness/scenario/type-check';
+import {checkTypes} from '../../../harness/scenario/errors/type-check';
 import {writeFiles} from './broken-subject';
 import {LANGUAGE_MEMBERS, listRealMembers} from './real-names';
 import {StudentBoxes} from './student-boxes';

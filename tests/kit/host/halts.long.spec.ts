@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {GAP_MS_MAX, TICK_MS} from '../../../harness/host/awake-clock';
 import {root} from '../../../harness/host/register.js';
-import {isHalted, processesBelow} from '../../../harness/system/process-tree';
+import {isHalted, processesBelow} from '../../../harness/system/processes/process-tree';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
 import {program} from '../cli/run-flotilla';

@@ -22,8 +22,10 @@ describe('the file that an import in the harness loads', () => {
   });
 
   it('is the .ts file of a pair, unless the import has the ending .js', () => {
-    const importer = 'harness/host/process-host.ts';
-    expect(findLoaded('./process-guest', importer)).to.equal('harness/host/process-guest.ts');
-    expect(findLoaded('./process-guest.js', importer)).to.equal('harness/host/process-guest.js');
+    const importer = 'harness/host/process/process-host.ts';
+    expect(findLoaded('./process-guest',
+      importer)).to.equal('harness/host/process/process-guest.ts');
+    expect(findLoaded('./process-guest.js',
+      importer)).to.equal('harness/host/process/process-guest.js');
   });
 });

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {findLab} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';

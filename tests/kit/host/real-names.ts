@@ -1,5 +1,5 @@
 /** Lists the names that a runtime really has, for comparison with what a box is given. */
-import {BOX_GLOBALS, LANGUAGE_GLOBALS} from '../../../harness/host/allow-list';
+import {BOX_GLOBALS, LANGUAGE_GLOBALS} from '../../../harness/host/globals/allow-list';
 
 const OWNERS = [...LANGUAGE_GLOBALS, ...BOX_GLOBALS.filter(name => /^[A-Z]/.test(name))];
 

@@ -1,7 +1,7 @@
 /**
  * Timers that multiply are stopped at their line.
  *
- * Read next: harness/host/timer-chains.ts.
+ * Read next: harness/host/globals/timer-chains.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';

@@ -4,7 +4,7 @@ import {spawn} from 'node:child_process';
 import type {ChildProcessByStdio} from 'node:child_process';
 import path from 'node:path';
 import type {Readable, Writable} from 'node:stream';
-import {ProcessHost} from '../../../harness/host/process-host';
+import {ProcessHost} from '../../../harness/host/process/process-host';
 import {root} from '../../../harness/host/register.js';
 import {StudentBoxes} from './student-boxes';
 import {StartedOnUse} from './three-hosts';
@@ -16,7 +16,7 @@ const TICKING = `
   }
 `;
 const TICKS = 120;
-const GUEST = path.join(root, 'harness/host/process-guest.js');
+const GUEST = path.join(root, 'harness/host/process/process-guest.js');
 
 describe('worlds that share a process', () => {
   let lines = 0;

@@ -7,7 +7,7 @@ import path from 'node:path';
 import type {BoxSpec, Host} from '../../../harness/host/box';
 import type {Json} from '../../../harness/host/json';
 import {root} from '../../../harness/host/register.js';
-import {FaultWatch} from '../../../harness/scenario/fault-watch';
+import {FaultWatch} from '../../../harness/scenario/errors/fault-watch';
 import {CALM} from '../../../harness/world/network';
 import {World} from '../../../harness/world/world';
 import type {WorldOptions} from '../../../harness/world/world';

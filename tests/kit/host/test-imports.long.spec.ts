@@ -6,12 +6,12 @@ import {root} from '../../../harness/host/register.js';
 import {findMissingName} from '../../../harness/host/test-imports.js';
 import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
-import {nameTestCode} from '../../../harness/scenario/test-error';
+import {nameTestCode} from '../../../harness/scenario/errors/test-error';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../harness/system/write-files';
 
-const REMOVED = JSON.stringify(path.join(root, 'harness/diagnosis/trials/repair-search'));
+const REMOVED = JSON.stringify(path.join(root, 'harness/feedback/diagnosis/trials/repair-search'));
 const ROWS: readonly (readonly [code: string, missing?: string])[] = [
   ['import {GONE} from "./helper"; // comment\nvoid GONE;', 'GONE'],
   ['import gone from "./helper"; void gone;', 'default'],

@@ -6,8 +6,8 @@
 import {createHash} from 'node:crypto';
 import type {BatchEffects, BoxInput, Host} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {ProcessHost} from '../../../harness/host/process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {ProcessHost} from '../../../harness/host/process/process-host';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import type {Trace} from '../../../harness/world/trace';
 
 /** Suites make their hosts while they load, and mocha runs no `after` of a suite that it skips. */

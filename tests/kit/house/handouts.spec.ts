@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {TEST_COMMAND, readTestCommand} from '../../../harness/progress/command-reader';
+import {TEST_COMMAND, readTestCommand} from '../../../harness/feedback/progress/command-reader';
 import {folderOf, warmUp} from '../../../harness/scenario/labs';
 import {shippedLabs} from '../shipped-labs';
 

@@ -1,6 +1,6 @@
 /** The table of the kinds of items, and its page in the manual. */
 import {expect} from 'chai';
-import {ITEM_KINDS} from '../../../harness/instructor/reports/items/kinds';
+import {ITEM_KINDS} from '../../../harness/gradebook/reports/items/kinds';
 import {writeItemsPage} from './items-page';
 import {expectFresh} from './refresh/fresh-files';
 

@@ -1,18 +1,18 @@
 /**
  * Writes docs/items.md from the table of kinds.
  *
- * Read next: items-page.spec.ts; harness/instructor/reports/items/kind-row.ts.
+ * Read next: items-page.spec.ts; harness/gradebook/reports/items/kind-row.ts.
  */
-import {FILE_KINDS} from '../../../harness/instructor/reports/items/file-kinds';
-import {fitLines} from '../../../harness/instructor/reports/items/fit-lines';
-import type {Withholds} from '../../../harness/instructor/reports/items/kind-row';
-import {ITEM_KINDS} from '../../../harness/instructor/reports/items/kinds';
-import type {ItemKind} from '../../../harness/instructor/reports/items/kinds';
-import {PEOPLE_KINDS} from '../../../harness/instructor/reports/items/people-kinds';
+import {FILE_KINDS} from '../../../harness/gradebook/reports/items/file-kinds';
+import {fitLines} from '../../../harness/gradebook/reports/items/fit-lines';
+import type {Withholds} from '../../../harness/gradebook/reports/items/kind-row';
+import {ITEM_KINDS} from '../../../harness/gradebook/reports/items/kinds';
+import type {ItemKind} from '../../../harness/gradebook/reports/items/kinds';
+import {PEOPLE_KINDS} from '../../../harness/gradebook/reports/items/people-kinds';
 import {
   asSentence, fillRow, headlineOf, introduceOffers, listChoices,
-} from '../../../harness/instructor/reports/items/wording';
-import {WORK_KINDS} from '../../../harness/instructor/reports/items/work-kinds';
+} from '../../../harness/gradebook/reports/items/wording';
+import {WORK_KINDS} from '../../../harness/gradebook/reports/items/work-kinds';
 
 const INTRODUCTION = `# Kinds of items
 

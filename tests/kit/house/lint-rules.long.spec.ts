@@ -199,11 +199,12 @@ describe('ESLint', () => {
 
   it('guards determinism everywhere, except where a part says why not', async () => {
     const guarded = [
-      'harness/new/a.ts', 'harness/host/a.js', 'harness/instructor/grader/engine/a.ts',
+      'harness/new/a.ts', 'harness/host/a.js', 'harness/grade/engine/a.ts',
       'labs/20-new/lab.ts',
       'tests/20-new/a.spec.ts', 'tests/hidden/1-log/a.ts', 'tests/1-log/variants/a.ts',
     ];
-    const free = ['harness/host/deadline.ts', 'harness/runtime/a.ts', 'tests/kit/waiting.ts'];
+    const free = ['harness/host/process/deadline.ts', 'harness/extras/real-cluster/a.ts',
+      'tests/kit/waiting.ts'];
     for (const file of [...guarded, ...free]) {
       expect(await brokenRules(`${HEAD}Date.now();`, file), file)
         .to.deep.equal(guarded.includes(file) ? ['flotilla/no-real-time'] : []);
@@ -242,7 +243,8 @@ describe('ESLint', () => {
   });
 
   it('lets reports print', async () => {
-    expect(await brokenRules(`${HEAD}console.log(1);`, 'harness/report/a.ts')).to.deep.equal([]);
+    expect(await brokenRules(`${HEAD}console.log(1);`, 'harness/feedback/report/a.ts'))
+      .to.deep.equal([]);
   });
 });
 

@@ -15,12 +15,13 @@ import {
   BROWSER_PROJECT, BUNDLES_PROJECT, checkProject, lintWithTypes, SCRIPTS_PROJECT,
 } from './lint/checks';
 
-const PAGE_PROJECT = 'harness/site/page/tsconfig.json';
+const PAGE_PROJECT = 'harness/extras/site/page/tsconfig.json';
 const PROJECTS = [SCRIPTS_PROJECT, BROWSER_PROJECT, PAGE_PROJECT, BUNDLES_PROJECT];
 const SETTINGS = [...PROJECTS, '.gitignore', '.oxlintrc.json', 'package.json', 'tsconfig.json'];
 
 const FOLDERS = [
-  '.', '.ci', 'docs', 'new/deep', 'harness/new', 'harness/picture', 'harness/site/page',
+  '.', '.ci', 'docs', 'new/deep', 'harness/new', 'harness/feedback/picture',
+  'harness/extras/site/page',
   'labs/20-new', 'reference', 'skeleton', 'tests/20-new', 'tests/kit/new', 'tests/kit/new/fixtures',
 ];
 const WITH_DECLARATIONS = 'harness/new/declared.js';

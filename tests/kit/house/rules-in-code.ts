@@ -22,7 +22,7 @@ const ID = /^[a-z0-9]+(?:-[a-z0-9]+)+$/;
 /** Functions that take the id of a rule first. */
 const TELLERS = /(?:^|\.)(?:complain|fail|refuse)$/;
 /** Rules in the kit's own tests test something else, and the table only lists rules. */
-const LEFT_OUT = /^tests\/kit\/|\/variants\/|^harness\/rules\//;
+const LEFT_OUT = /^tests\/kit\/|\/variants\/|^harness\/scenario\/rules\//;
 
 /** Rules by file, in the order in which they stand there. */
 export function rulesInCode(): readonly RuleInCode[] {

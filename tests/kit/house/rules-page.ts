@@ -10,7 +10,7 @@ import {root} from '../../../harness/host/register.js';
 import {wrap} from '../../../harness/world/text-layout';
 import {allLabs, warmUp} from '../../../harness/scenario/labs';
 import {listedProtection} from '../../../harness/scenario/protection';
-import {RULE_TABLE, casesWithHarm} from '../../../harness/rules/table';
+import {RULE_TABLE, casesWithHarm} from '../../../harness/scenario/rules/table';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {rulesInCode} from './rules-in-code';
 import type {RuleInCode} from './rules-in-code';
@@ -62,7 +62,7 @@ function sectionOf({file}: RuleInCode): string {
   if (folder === warmUp.name) return warmUp.title;
   const lab = allLabs().find(one => String(one.number) === number || one.name === folder);
   if (lab !== undefined) return titleOf(lab);
-  return /^harness\/(?:world|scenario|host)\//.test(file) ? ANY_CODE : RAFT;
+  return /^harness\/(?:world|scenario|host)\/(?!programs|stories)/.test(file) ? ANY_CODE : RAFT;
 }
 
 function titleOf({number, title}: {readonly number: number; readonly title: string}): string {

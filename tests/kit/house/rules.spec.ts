@@ -6,9 +6,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {listedProtection} from '../../../harness/scenario/protection';
-import {RULE_TABLE} from '../../../harness/rules/table';
+import {RULE_TABLE} from '../../../harness/scenario/rules/table';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {findPlaces} from '../../../harness/diagnosis/code/places';
+import {findPlaces} from '../../../harness/feedback/diagnosis/code/places';
 import {findReference, modulesOf} from '../../../harness/scenario/subject';
 import {describeStale} from './refresh/fresh-files';
 import {rulesInCode} from './rules-in-code';
@@ -28,7 +28,7 @@ describe('rules', () => {
   });
 
   it('are listed once in the table of what they protect, which has no other ids', () => {
-    const listed = listKitFiles('harness/rules/rows')
+    const listed = listKitFiles('harness/scenario/rules/rows')
       .flatMap(file => readKitFile(file).match(/(?<=^ {2}')[\w-]+(?=': \{)/gm) ?? []);
     expect([...new Set(listed)]).to.have.members([...RULE_TABLE.keys()]);
     expect(listed.filter((id, n) => listed.indexOf(id) !== n), 'listed twice').to.deep.equal([]);

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import {ContractError} from '../../../harness/host/guest';
-import {STATELESS} from '../../../harness/host/module-loader';
+import {STATELESS} from '../../../harness/host/loading/module-loader';
 import {compile, root} from '../../../harness/host/register.js';
 
 /** What makes time, chance and output, and where a box could leave something. */

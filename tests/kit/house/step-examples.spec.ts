@@ -11,7 +11,7 @@ import * as raft from '#raft';
 import * as testing from '#testing';
 import {YOUR_FILES} from '../../../harness/guests/testing/your-files';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {stepTextsIn, unitsOf} from '../../../harness/progress/units';
+import {stepTextsIn, unitsOf} from '../../../harness/feedback/progress/units';
 import {isStepExample} from '../compatibility/manual/snippets';
 import {shippedLabs} from '../shipped-labs';
 

@@ -3,7 +3,7 @@
  */
 import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import type {TypeError} from '../../../harness/scenario/type-check';
+import type {TypeError} from '../../../harness/scenario/errors/type-check';
 import {IMPORT, asModule, errorsIn, expectAsShown} from './typescript-samples';
 
 const NATURAL_CODE = `import type {AppendEntriesResults, RaftServer} from '#raft';

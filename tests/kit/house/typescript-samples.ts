@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {buildFolder} from '../../../harness/host/folders.js';
-import {checkTypes} from '../../../harness/scenario/type-check';
-import type {TypeError} from '../../../harness/scenario/type-check';
+import {checkTypes} from '../../../harness/scenario/errors/type-check';
+import type {TypeError} from '../../../harness/scenario/errors/type-check';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 export const IMPORT = /^import [^;]*;/gm;

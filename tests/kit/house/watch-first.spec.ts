@@ -1,8 +1,8 @@
 /** A lab's page offers only lectures, commands and labs that its copy has. */
 import {expect} from 'chai';
-import {choose} from '../../../harness/instructor/handout/choice';
-import {copiedCode} from '../../../harness/instructor/handout/copied-code';
-import {labPage} from '../../../harness/instructor/handout/pages';
+import {choose} from '../../../harness/handout/choice';
+import {copiedCode} from '../../../harness/handout/copied-code';
+import {labPage} from '../../../harness/handout/pages/pages';
 import {readKitFile, toKitPath} from '../../../harness/parts/kit-files';
 import {LECTURES} from '../../../harness/tutor/play/lectures';
 import {readRecording, recordingFile} from '../../../harness/tutor/play/recordings';

@@ -10,10 +10,10 @@ import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {studentLock} from '../../../harness/instructor/handout/student-package';
+import {studentLock} from '../../../harness/handout/student-package';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {run} from '../../../harness/system/run-command';
+import {run} from '../../../harness/system/processes/run-command';
 import {bySize, IS_FULL_SIZE} from '../full-size';
 
 interface KitPackage {

@@ -6,7 +6,7 @@
  * Read next: page-labs.ts; ../shipped-labs.ts, for a test that fails here.
  */
 import {expect} from 'chai';
-import type {Grade} from '../../../harness/instructor/model/grade';
+import type {Grade} from '../../../harness/grade/model/grade';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {EditedKit} from '../compatibility/manual/edited-kit';

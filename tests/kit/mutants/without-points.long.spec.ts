@@ -6,7 +6,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';

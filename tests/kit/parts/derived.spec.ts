@@ -5,8 +5,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {addCommands, translateHelpAll} from '../../../harness/cli/commands';
-import {copiedCode, partsInCopy} from '../../../harness/instructor/handout/copied-code';
-import {editorSettings} from '../../../harness/instructor/handout/editor-settings';
+import {copiedCode, partsInCopy} from '../../../harness/handout/copied-code';
+import {editorSettings} from '../../../harness/handout/editor-settings';
 import {root} from '../../../harness/host/register.js';
 import {kitBuild, withoutBuild} from '../../../harness/parts/build';
 import {importedFiles} from '../../../harness/parts/imports';
@@ -41,7 +41,7 @@ describe('a students\' copy', () => {
   it('has no declaration, program or package of a part that it lacks', () => {
     const {files, packages} = copiedCode(labsNamed(1, 2));
     expect(files.filter(file => file.endsWith('/part.ts'))).to.have.members(
-      ['world', 'cli', 'diagnosis', 'tutor'].map(name => `harness/${name}/part.ts`));
+      ['world', 'cli', 'feedback/diagnosis', 'tutor'].map(name => `harness/${name}/part.ts`));
     expect(files.filter(file => /paxos|\/shards\//.test(file))).to.deep.equal([]);
     expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
@@ -58,7 +58,8 @@ describe('a students\' copy', () => {
 
   it('has the builder for the Go labs, without its tests and their data', () => {
     const goFiles = copiedCode(labsNamed(12)).files.filter(file => file.includes('/go-labs/go/'));
-    expect(goFiles).to.include.members(['harness/go-labs/go/main.go', 'harness/go-labs/go/go.mod']);
+    expect(goFiles).to.include.members(['harness/extras/go-labs/go/main.go',
+      'harness/extras/go-labs/go/go.mod']);
     expect(goFiles.filter(file => /_test\.go$|testdata/.test(file))).to.deep.equal([]);
   });
 
@@ -184,7 +185,7 @@ describe('the kit\'s own tests', () => {
     const partOf = (file: string) => testedPart(path.join(root, file))?.name;
     const specs = listKitFiles('tests/kit').filter(file => file.endsWith('.spec.ts'));
     expect(specs.filter(file => partOf(file) === undefined)).to.deep.equal([]);
-    expect(['world/a', 'checks/a', 'protocols/paxos/a', 'grade/run/a', 'mutants/a']
+    expect(['world/a', 'protocols/raft/a', 'protocols/paxos/a', 'gradebook/a', 'mutants/a']
       .map(name => partOf(`tests/kit/${name}.spec.ts`)))
       .to.deep.equal(['simulator', 'labs', 'paxos', 'instructor', 'tools']);
   });

@@ -4,20 +4,20 @@
  * Read next: small-vote/index.ts, all of it.
  */
 import {expect} from 'chai';
-import {endInWords} from '../../../harness/report/explore-words';
+import {endInWords} from '../../../harness/feedback/report/explore-words';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/tutor/play/game';
 import {runBefore} from '../../../harness/tutor/play/run-before';
-import {PLAIN} from '../../../harness/report/look';
-import {renderCalmed} from '../../../harness/report/short-story';
-import {LabSearch} from '../../../harness/scenario/explored-lab';
+import {PLAIN} from '../../../harness/feedback/report/look';
+import {renderCalmed} from '../../../harness/feedback/failure/short-story';
+import {LabSearch} from '../../../harness/scenario/reruns/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {resultOf} from '../../../harness/scenario/results';
-import {calmedRunOf} from '../../../harness/scenario/short-run';
+import {calmedRunOf} from '../../../harness/scenario/reruns/short-run';
 import {findSubject} from '../../../harness/scenario/subject';
-import {withoutDigest} from '../../../harness/stories/message-names';
-import {writeAct} from '../../../harness/stories/story';
+import {withoutDigest} from '../../../harness/scenario/stories/message-names';
+import {writeAct} from '../../../harness/scenario/stories/story';
 import {randomVote, voteOf} from './small-vote';
 
 describe('a protocol of a hundred lines', () => {

@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {refuseMisspelledImport} from '../../../harness/host/import-advice';
+import {refuseMisspelledImport} from '../../../harness/host/loading/import-advice';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {quoteOwnCode} from '../../../harness/report/own-code';
+import {quoteOwnCode} from '../../../harness/feedback/failure/own-code';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, findLab, warmUp} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
-import {typeErrorHint} from '../../../harness/scenario/type-error-hint';
+import {typeErrorHint} from '../../../harness/scenario/errors/type-error-hint';
 import {copyOf} from '../cli/run-flotilla';
 import {bySize} from '../full-size';
 

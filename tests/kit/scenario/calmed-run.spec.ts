@@ -1,14 +1,14 @@
 /** What is left of a failing random world fails for the same reason, and a token brings it back. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {stepsThatMatter} from '../../../harness/report/causal-steps';
+import {stepsThatMatter} from '../../../harness/feedback/failure/causal-steps';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
-import {calmedRunOf} from '../../../harness/scenario/short-run';
-import {Sparing, kindsOff, readSpared, writeSpared} from '../../../harness/scenario/sparing';
+import {calmedRunOf} from '../../../harness/scenario/reruns/short-run';
+import {Sparing, kindsOff, readSpared, writeSpared} from '../../../harness/scenario/reruns/sparing';
 import {readToken, writeToken} from '../../../harness/scenario/token';
-import {whatBroke} from '../../../harness/scenario/what-broke';
+import {whatBroke} from '../../../harness/scenario/reruns/what-broke';
 import {allMutants, layOver} from '../mutants/lay-over';
 
 describe('a random world of lab 7 that fails', () => {

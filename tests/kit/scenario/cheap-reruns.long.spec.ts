@@ -1,7 +1,8 @@
 /**
  * A report leaves out the runs that cost much and tell nothing new.
  *
- * Read next: harness/scenario/bounded-runs.ts; harness/diagnosis/ranking/earlier-labs.ts.
+ * Read next: harness/scenario/reruns/bounded-runs.ts;
+ * harness/feedback/diagnosis/ranking/earlier-labs.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -9,13 +10,13 @@ import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {earlierLabThatFails} from '../../../harness/diagnosis/ranking/earlier-labs';
-import {mayBeShort, runIfShort, withBulkNoted} from '../../../harness/scenario/bounded-runs';
+import {earlierLabThatFails} from '../../../harness/feedback/diagnosis/ranking/earlier-labs';
+import {mayBeShort, runIfShort, withBulkNoted} from '../../../harness/scenario/reruns/bounded-runs';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
-import {RerunBudget} from '../../../harness/scenario/rerun-budget';
+import {RerunBudget} from '../../../harness/scenario/reruns/rerun-budget';
 import {runSeed} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';
 import {layOver} from '../freedoms/lay-over';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
-import {runNode} from '../../../harness/system/run-command';
+import {runNode} from '../../../harness/system/processes/run-command';
 import {copyOf, edit} from '../cli/run-flotilla';
 
 const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');

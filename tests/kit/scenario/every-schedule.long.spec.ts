@@ -1,7 +1,7 @@
 /**
  * Scenarios that search: nobody loses by how their code is written, and nothing passes for nothing.
  *
- * Read next: ../../../harness/scenario/every-schedule.ts.
+ * Read next: ../../../harness/scenario/reruns/every-schedule.ts.
  */
 import {expect} from 'chai';
 import path from 'node:path';

@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
-import type {Guard} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
+import type {Guard} from '../../../harness/host/limits/watchdog';
 import {ENTRIES_MOST} from '../../../harness/raft/given/pieces';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';

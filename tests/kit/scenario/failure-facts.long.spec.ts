@@ -1,12 +1,12 @@
 /**
  * The facts, the last steps and the hint of a failure fit what happened in its run.
  *
- * Read next: ../diagnosis/origins.long.spec.ts, for the cause.
+ * Read next: ../feedback/diagnosis/origins.long.spec.ts, for the cause.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {PLAIN} from '../../../harness/report/look';
-import {renderFailure} from '../../../harness/report/render-failure';
+import {PLAIN} from '../../../harness/feedback/report/look';
+import {renderFailure} from '../../../harness/feedback/failure/render-failure';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';

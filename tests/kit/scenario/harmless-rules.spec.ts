@@ -5,7 +5,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {listedProtection, protectedBy} from '../../../harness/scenario/protection';
 import {registry} from '../../../harness/scenario/registry';
-import {RULE_TABLE, casesWithHarm} from '../../../harness/rules/table';
+import {RULE_TABLE, casesWithHarm} from '../../../harness/scenario/rules/table';
 import {runSeed} from '../../../harness/scenario/run';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {allMutants, layOver} from '../mutants/lay-over';

@@ -3,9 +3,9 @@
  * exception.
  */
 import {expect} from 'chai';
-import {failurePicture} from '../../../harness/report/failure-picture';
-import {PLAIN} from '../../../harness/report/look';
-import {renderFailure} from '../../../harness/report/render-failure';
+import {failurePicture} from '../../../harness/feedback/failure/failure-picture';
+import {PLAIN} from '../../../harness/feedback/report/look';
+import {renderFailure} from '../../../harness/feedback/failure/render-failure';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {registry} from '../../../harness/scenario/registry';
 import {resultFrom} from '../../../harness/scenario/results';

@@ -5,7 +5,7 @@
  */
 import {HostDied} from '../../../harness/host/box';
 import type {BatchEffects, BoxInput, Effect, Host} from '../../../harness/host/box';
-import {checkEffects} from '../../../harness/host/effect-shape';
+import {checkEffects} from '../../../harness/host/process/effect-shape';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import type {Chance} from '../../../harness/world/chance';
 

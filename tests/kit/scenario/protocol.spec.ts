@@ -4,10 +4,10 @@
 import {expect} from 'chai';
 import {Boxes} from '../../../harness/cluster/boxes';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {PLAIN} from '../../../harness/report/look';
+import {PLAIN} from '../../../harness/feedback/report/look';
 import {plainNotation} from '../../../harness/world/plain-notation';
-import {renderFailure} from '../../../harness/report/render-failure';
-import {tracePicture} from '../../../harness/report/trace-picture';
+import {renderFailure} from '../../../harness/feedback/failure/render-failure';
+import {tracePicture} from '../../../harness/feedback/failure/trace-picture';
 import type {Scene} from '../../../harness/scenario/definition';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import type {Protocol} from '../../../harness/scenario/protocol';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import {expect} from 'chai';
 import {HostDied} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import {seedsUpTo} from '../../../harness/scenario';
 import type {ScenarioDefinition, Scene} from '../../../harness/scenario/definition';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';

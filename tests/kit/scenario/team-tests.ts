@@ -10,7 +10,7 @@ import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {compileAhead} from '../../../harness/host/register.js';
-import {Watchdog} from '../../../harness/host/watchdog';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
 import {seedsUpTo} from '../../../harness/scenario';
 import {isRandom} from '../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';

@@ -2,12 +2,12 @@
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
-import {ControlFailed} from '../../../harness/instructor/grader/control-result';
-import type {Grade} from '../../../harness/instructor/model/grade';
-import {revealed} from '../../../harness/instructor/reports/feedback';
+import {ControlFailed} from '../../../harness/grade/control-result';
+import type {Grade} from '../../../harness/grade/model/grade';
+import {revealed} from '../../../harness/gradebook/reports/feedback';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {EditedKit} from '../compatibility/manual/edited-kit';
-import {useShortGrading} from '../grade/run/short-grading';
+import {useShortGrading} from '../gradebook/grading/short-grading';
 import {useVariables} from '../variables';
 
 const SPEC = 'tests/1-log/99-ours.spec.ts';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {checkTypes} from '../../../harness/scenario/type-check';
+import {checkTypes} from '../../../harness/scenario/errors/type-check';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 /** Each row has a line of code, and a part of its hint if it should have one. */

@@ -1,9 +1,9 @@
 /** A run that is repeated with a crash is the same run up to that crash. */
 import {expect} from 'chai';
-import {runsInWords} from '../../../harness/report/explore-runs-words';
+import {runsInWords} from '../../../harness/feedback/report/explore-runs-words';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Watchdog} from '../../../harness/host/watchdog';
-import {repeatedScenariosOf} from '../../../harness/scenario/explored-runs';
+import {Watchdog} from '../../../harness/host/limits/watchdog';
+import {repeatedScenariosOf} from '../../../harness/scenario/reruns/explored-runs';
 import {findNamed} from '../../../harness/scenario/labs';
 import {runSeed} from '../../../harness/scenario/run';
 import type {SeedRun} from '../../../harness/scenario/run';

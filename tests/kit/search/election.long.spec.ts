@@ -6,7 +6,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {exploreLab} from '../../../harness/scenario/explored-lab';
+import {exploreLab} from '../../../harness/scenario/reruns/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 

@@ -5,16 +5,16 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {LabSearch, exploreLab} from '../../../harness/scenario/explored-lab';
-import type {ExploredLab} from '../../../harness/scenario/explored-lab';
+import {LabSearch, exploreLab} from '../../../harness/scenario/reruns/explored-lab';
+import type {ExploredLab} from '../../../harness/scenario/reruns/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';
 import {findReference} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {explore} from '../../../harness/search/explore';
 import type {Explored} from '../../../harness/search/explore';
-import {writeAct} from '../../../harness/stories/story';
-import type {AnyAct} from '../../../harness/stories/story';
-import {actsOfSearch} from '../../../harness/stories/told-steps';
+import {writeAct} from '../../../harness/scenario/stories/story';
+import type {AnyAct} from '../../../harness/scenario/stories/story';
+import {actsOfSearch} from '../../../harness/scenario/stories/told-steps';
 import {bySize, kindsToTest} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';

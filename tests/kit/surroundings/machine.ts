@@ -7,7 +7,7 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {isRoot} from '../../../harness/instructor/grader/sandbox/place';
+import {isRoot} from '../../../harness/grade/sandbox/place';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import type {FolderName, Surroundings} from './table';
 

@@ -8,7 +8,7 @@ import {unzipSync} from 'fflate';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade} from '../../../harness/instructor/model/grade';
+import type {Grade} from '../../../harness/grade/model/grade';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

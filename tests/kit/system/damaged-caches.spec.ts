@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {sharedFolder} from '../../../harness/instructor/grader/sandbox/shared-folder';
-import {VerdictStore} from '../../../harness/instructor/grader/verdicts/store';
-import type {Verdict} from '../../../harness/instructor/grader/verdicts/store';
-import {PassedLab} from '../../../harness/diagnosis/ranking/passed-labs';
+import {sharedFolder} from '../../../harness/grade/sandbox/shared-folder';
+import {VerdictStore} from '../../../harness/grade/verdicts/store';
+import type {Verdict} from '../../../harness/grade/verdicts/store';
+import {PassedLab} from '../../../harness/feedback/diagnosis/ranking/passed-labs';
 import {
   readCacheFile, writeCacheFile, writeSharedFile,
 } from '../../../harness/system/cache-file.js';

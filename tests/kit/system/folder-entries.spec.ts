@@ -4,11 +4,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {finishUpdate} from '../../../harness/cli/finish-update.js';
-import {take} from '../../../harness/instructor/intake/submission';
+import {take} from '../../../harness/grade/intake/submission';
 import {readFolderDeep} from '../../../harness/system/folder-entries';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../harness/system/write-files';
-import {makeScratchFolder} from '../submission/scratch-folder';
+import {makeScratchFolder} from '../runner/submission/scratch-folder';
 
 describe('a folder in OneDrive', () => {
   const stubs = sinon.createSandbox();

@@ -11,7 +11,7 @@ import {skipBecause} from '../skip';
 
 const OWNER = 1234;
 const OPEN_COURSE = 'require("./harness/system/folder-owner").returnToOwnerAtExit(process.argv[1])';
-const OPEN_OUT = 'require("./harness/instructor/commands/grade-reporting")' +
+const OPEN_OUT = 'require("./harness/gradebook/commands/grade/grade-reporting")' +
   '.setUpReporting({out: process.argv[1]})';
 const STOP = 'process.kill(process.pid); setInterval(() => {}, 1000)';
 const ENDINGS = [

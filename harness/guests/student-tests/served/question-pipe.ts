@@ -3,10 +3,10 @@
  *
  * Student's tests are synchronous code, so nothing here may wait for the event loop: lines are
  * written and read with blocking calls, on the process's stdout and stdin.
- * Read next: ../../../host/question-line.ts, the other end.
+ * Read next: ../../../host/process/question-line.ts, the other end.
  */
-import {LineReader, sendToHost} from '../../../host/guest-pipes';
-import {QUESTION_MARK} from '../../../host/question-line';
+import {LineReader, sendToHost} from '../../../host/process/guest-pipes';
+import {QUESTION_MARK} from '../../../host/process/question-line';
 
 export class QuestionPipe {
   private readonly lines = new LineReader();

@@ -2,7 +2,7 @@
  * Finds the mistakes of a student's own scenario in its calls of the cluster.
  *
  * Promises: a wait is called impossible only if correct servers could not end it either.
- * Read next: scenario/own-test-watch.ts, which asks.
+ * Read next: scenario/errors/own-test-watch.ts, which asks.
  */
 import type {ServerId} from '../../../raft/messages';
 import type {TestCall, TestJudge, TestMistake} from '../../../scenario/protocol';

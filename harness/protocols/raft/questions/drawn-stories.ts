@@ -4,7 +4,7 @@
  * Read next: drawn-logs.ts; directed-stories.ts, which goes on from here.
  */
 import type {ServerIdea} from '../../../scenario/quiz-idea';
-import type {AnyAct, Story} from '../../../stories/story';
+import type {AnyAct, Story} from '../../../scenario/stories/story';
 import type {Chance} from '../../../world/chance';
 import {boxNames} from '../options';
 import {storyActOf} from '../stories/raft-acts';

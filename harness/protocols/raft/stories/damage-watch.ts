@@ -6,7 +6,7 @@
  * Read next: harm-watch.ts, whose findings it dates; tutor/play/safety.ts.
  */
 import type {LogEntry} from '../../../raft/messages';
-import type {DamageRecord} from '../../../stories/play-story';
+import type {DamageRecord} from '../../../scenario/stories/play-story';
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {Applied, ReportedState, ServerView} from '../cluster/server-view';
 import {HarmWatch, LOST_WRITE, plainCommand} from './harm-watch';

@@ -4,9 +4,9 @@
  * Paper: §5.2. A server stands for election when its timeout has passed since its code last called
  * resetElectionTimer. A leader sends AppendEntries at each heartbeat interval.
  * Promises: timeouts are drawn from the server's name and state, so a story always runs alike.
- * Read next: own-acts.ts; stories/free-run.ts, which calls `tick`.
+ * Read next: own-acts.ts; scenario/stories/free-run.ts, which calls `tick`.
  */
-import type {StoryPlayer} from '../../../stories/play-story';
+import type {StoryPlayer} from '../../../scenario/stories/play-story';
 import {fraction, nameNumber} from '../../../world/chance';
 import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';

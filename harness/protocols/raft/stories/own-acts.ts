@@ -2,10 +2,10 @@
  * Performs the acts that only stories of Raft have: elections, appointments, commands.
  *
  * Paper: §5.2, §5.4.1.
- * Read next: stories/play-story.ts; other-ways.ts.
+ * Read next: scenario/stories/play-story.ts; other-ways.ts.
  */
-import type {DamageRecord, Harm, OwnActs, StoryPlayer} from '../../../stories/play-story';
-import type {OwnAct} from '../../../stories/story';
+import type {DamageRecord, Harm, OwnActs, StoryPlayer} from '../../../scenario/stories/play-story';
+import type {OwnAct} from '../../../scenario/stories/story';
 import type {Chance} from '../../../world/chance';
 import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';

@@ -1,12 +1,12 @@
 /**
  * Stories that begin with a number of servers: `lab 5, 3 servers`.
  *
- * Read next: stories/story.ts; told-run.ts; own-acts.ts.
+ * Read next: scenario/stories/story.ts; told-run.ts; own-acts.ts.
  */
 import {commits, elects, needsOf} from '../../../scenario/labs';
 import type {ServerRow} from '../../../scenario/outcome';
 import type {Offer, OwnStories} from '../../../scenario/protocol';
-import type {Story} from '../../../stories/story';
+import type {Story} from '../../../scenario/stories/story';
 import type {Step} from '../../../world/trace';
 import {boxNames} from '../options';
 import type {RaftOptions} from '../options';

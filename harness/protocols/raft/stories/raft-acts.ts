@@ -3,7 +3,7 @@
  *
  * Read next: own-acts.ts, which performs them.
  */
-import type {OwnAct, OwnLines} from '../../../stories/story';
+import type {OwnAct, OwnLines} from '../../../scenario/stories/story';
 
 export type RaftAct =
   | {readonly kind: 'stand'; readonly server: string}

@@ -10,10 +10,10 @@
  *
  * Paper: §5.4.2, Figure 8.
  * Promises: a story is told only if the code breaks the same rule in it, and does harm.
- * Read next: scenario/short-run.ts; adversary.ts, which plays term 4.
+ * Read next: scenario/reruns/short-run.ts; adversary.ts, which plays term 4.
  */
-import {StoryReader} from '../../../stories/story';
-import type {Story} from '../../../stories/story';
+import {StoryReader} from '../../../scenario/stories/story';
+import type {Story} from '../../../scenario/stories/story';
 import type {RuleId} from '../../../world/lab-failure';
 import {raftLines} from './raft-acts';
 

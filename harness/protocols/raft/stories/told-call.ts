@@ -1,9 +1,9 @@
 /**
  * Calls of Raft's servers as the acts that stories have for them.
  *
- * Read next: stories/told-steps.ts.
+ * Read next: scenario/stories/told-steps.ts.
  */
-import type {OwnAct} from '../../../stories/story';
+import type {OwnAct} from '../../../scenario/stories/story';
 import {storyActOf} from './raft-acts';
 import type {RaftAct} from './raft-acts';
 

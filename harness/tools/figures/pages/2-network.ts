@@ -1,6 +1,6 @@
 /** The figures of lab 2's chapter. */
-import {element} from '../../../picture/shapes';
-import type {Markup} from '../../../report/markup';
+import {element} from '../../../feedback/picture/shapes';
+import type {Markup} from '../../../feedback/report/markup';
 import type {Figure} from '../figure';
 import {arrow, box, frame, label, line} from '../sketch';
 import {exchanges} from '../story-lines';

@@ -1,5 +1,5 @@
 /** The figures of lab 7b's chapter. */
-import type {Markup} from '../../../report/markup';
+import type {Markup} from '../../../feedback/report/markup';
 import type {Figure, RunFigure} from '../figure';
 import {arrow, box, label} from '../sketch';
 import {exchanges} from '../story-lines';

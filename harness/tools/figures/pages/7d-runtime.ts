@@ -1,5 +1,5 @@
 /** The figures of lab 7d's chapter. */
-import type {Markup} from '../../../report/markup';
+import type {Markup} from '../../../feedback/report/markup';
 import type {Figure} from '../figure';
 import {arrow, box, frame, label, line} from '../sketch';
 import {exchanges} from '../story-lines';

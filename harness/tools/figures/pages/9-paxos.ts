@@ -1,5 +1,5 @@
 /** The figures of lab 9's chapter. */
-import {ARRIVED} from '../../../picture/timeline';
+import {ARRIVED} from '../../../feedback/picture/timeline';
 import type {Edit} from '../../../../tests/kit/mutants/mutant';
 import type {Cells, DiagramWording, LaneMark} from '../diagram-rows';
 import type {Figure} from '../figure';

@@ -1,5 +1,5 @@
 /** The figures of the chapter "Replacing a server". */
-import type {Markup} from '../../../report/markup';
+import type {Markup} from '../../../feedback/report/markup';
 import type {Figure} from '../figure';
 import type {Moment} from '../moment';
 import {arrow, box, frame, label} from '../sketch';

@@ -1,7 +1,7 @@
 /**
  * The moves and captions of "Show me", for each rule of the model.
  *
- * tests/kit/play/model/demonstrations.long.spec.ts finds these moves again in random worlds.
+ * tests/kit/tutor/play/model/demonstrations.long.spec.ts finds these moves again in random worlds.
  * Read next: demonstrations.ts, which plays them.
  */
 

@@ -6,7 +6,7 @@
 import {wholeNumber} from '../../../cli/options';
 import {fileSystem} from '../../../host/surroundings';
 import type {Subject} from '../../../scenario/subject';
-import type {AnyAct, Story} from '../../../stories/story';
+import type {AnyAct, Story} from '../../../scenario/stories/story';
 import {WrongUse} from '../../../system/wrong-use';
 import type {Recording} from '../recordings';
 import {recordDemonstration} from './demonstrations';

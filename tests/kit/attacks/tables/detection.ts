@@ -1,5 +1,5 @@
 /** Attacks by detection. */
-import {seededRandom} from '../../../../harness/host/environment';
+import {seededRandom} from '../../../../harness/host/globals/environment';
 import {mix, nameNumber} from '../../../../harness/world/chance';
 import type {Attack} from '../attack';
 import {

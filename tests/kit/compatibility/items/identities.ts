@@ -5,11 +5,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {findAllItems} from '../../../../harness/instructor/commands/course-reports';
-import {openCourse} from '../../../../harness/instructor/course-folder/course';
-import {currentGrades} from '../../../../harness/instructor/course-folder/course-journal';
-import type {ConfirmedItem} from '../../../../harness/instructor/journal/acts';
-import type {Confirmable} from '../../../../harness/instructor/points/confirmations';
+import {findAllItems} from '../../../../harness/gradebook/commands/course/course-reports';
+import {openCourse} from '../../../../harness/gradebook/course-folder/course';
+import {currentGrades} from '../../../../harness/gradebook/course-folder/course-journal';
+import type {ConfirmedItem} from '../../../../harness/gradebook/journal/acts';
+import type {Confirmable} from '../../../../harness/gradebook/points/confirmations';
 
 type Edit = readonly [file: string, change: (text: string) => string];
 

@@ -1,12 +1,12 @@
 /** The kit does not keep Moodle's export, so only .answers.json has its worksheet's warnings. */
 import {expect} from 'chai';
-import {confirmItems} from '../../../../harness/instructor/commands/course-confirm';
-import {findAllItems} from '../../../../harness/instructor/commands/course-reports';
-import {statusLines} from '../../../../harness/instructor/commands/course-status';
-import {openCourse} from '../../../../harness/instructor/course-folder/course';
-import {currentGrades} from '../../../../harness/instructor/course-folder/course-journal';
-import {listDoubts} from '../../../../harness/instructor/reports/items/withholding';
-import {printedBy} from '../../course-folder/trial-course';
+import {confirmItems} from '../../../../harness/gradebook/commands/course/course-confirm';
+import {findAllItems} from '../../../../harness/gradebook/commands/course/course-reports';
+import {statusLines} from '../../../../harness/gradebook/commands/course/course-status';
+import {openCourse} from '../../../../harness/gradebook/course-folder/course';
+import {currentGrades} from '../../../../harness/gradebook/course-folder/course-journal';
+import {listDoubts} from '../../../../harness/gradebook/reports/items/withholding';
+import {printedBy} from '../../gradebook/trials/trial-course';
 import {unpacked} from '../fixtures';
 
 for (const name of ['d478c426', 'worksheet-items-1']) {

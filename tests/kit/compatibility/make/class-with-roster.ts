@@ -2,7 +2,7 @@
  * Makes a small folder of results: lab 1 of two students, whom a roster names.
  *
  * Ada hands in the reference a day late, and Ben hands in the skeleton on time.
- * Read next: ../courses.long.spec.ts, which reads it.
+ * Read next: ../courses/courses.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';

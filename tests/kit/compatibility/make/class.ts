@@ -2,7 +2,7 @@
  * Makes a class, and results of it as a release leaves them: graded lab by lab and once again, in
  * shards, and by a run that was killed.
  *
- * Read next: ../result-reports.long.spec.ts, which reads them.
+ * Read next: ../courses/result-reports.long.spec.ts, which reads them.
  */
 import {unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';

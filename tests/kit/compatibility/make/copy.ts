@@ -7,15 +7,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {filesOfRelease} from '../../handout/tiny-release';
-import {makeScratchFolder} from '../../submission/scratch-folder';
+import {makeScratchFolder} from '../../runner/submission/scratch-folder';
 import {pack} from '../archive';
 import {fixture} from '../fixtures';
 
-type Writer = typeof import('../../../../harness/instructor/handout/write-copy');
+type Writer = typeof import('../../../../harness/handout/write-copy');
 
 async function makeCopyFixture(kit: string, archive: string): Promise<void> {
   const {beginAt, writeCopy} =
-    require(path.resolve(kit, 'harness/instructor/handout/write-copy.ts')) as Writer;
+    require(path.resolve(kit, 'harness/handout/write-copy.ts')) as Writer;
   const top = makeScratchFolder('flotilla-copy-');
   for (const number of [1, 2]) {
     const building = beginAt(path.join(top, 'copy'));

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../../harness/system/write-files';
-import {makeScratchFolder} from '../../submission/scratch-folder';
+import {makeScratchFolder} from '../../runner/submission/scratch-folder';
 import {filesBelow, pack} from '../archive';
 
 const KEPT = ['course.json', 'students.csv', 'pairs.csv', 'results/journal.jsonl'];

@@ -2,7 +2,7 @@
  * Makes a course in which f79e97c2 has given 0 points for correct code.
  *
  * That release could not grade if the temporary folder lay behind a link, as it does on macOS.
- * Read next: ../zeros.long.spec.ts, which reads it.
+ * Read next: ../courses/zeros.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -3,7 +3,8 @@
  *
  * Ada hands in the reference and gets a point by hand. Kim hands in the skeleton, and later mails
  * the reference. Then the class is graded again. Max hands in nothing.
- * Read next: ../courses.long.spec.ts, whose fake worker reads points from each file's first line.
+ * Read next: ../courses/courses.long.spec.ts, whose fake worker reads points from each file's first
+ * line.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -7,16 +7,23 @@
  * marking sheet that was given back and then edited once more. Schema 8 adds a resubmission after
  * marking, and late work that changes lab 3 only through lab 2's file. Schema 9 adds an attempt
  * that was not graded, a warning about its download, a rubric and a dispute.
- * Read next: ../README.md, which says how to call it; ../courses.long.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../courses/courses.long.spec.ts, which reads
+ * it.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {adjustPoints, extendDueDate} from '../../../../harness/instructor/commands/course-adjust';
-import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/commands/course-undo';
-import {withdrawHandIn} from '../../../../harness/instructor/commands/course-withdraw';
-import {handedInOn, TrialCourse} from '../../course-folder/trial-course';
-import {ADJUSTMENT, COMMENT, expectSaved, onLine, TrialPage} from '../../course-folder/trial-page';
-import {BREAKS, REASON, REVIEW, TrialSheet} from '../../course-folder/trial-sheet';
+import {
+  adjustPoints, extendDueDate,
+} from '../../../../harness/gradebook/commands/course/course-adjust';
+import {
+  forgetInCourse, undoInCourse,
+} from '../../../../harness/gradebook/commands/course/course-undo';
+import {withdrawHandIn} from '../../../../harness/gradebook/commands/course/course-withdraw';
+import {handedInOn, TrialCourse} from '../../gradebook/trials/trial-course';
+import {
+  ADJUSTMENT, COMMENT, expectSaved, onLine, TrialPage,
+} from '../../gradebook/trials/trial-page';
+import {BREAKS, REASON, REVIEW, TrialSheet} from '../../gradebook/trials/trial-sheet';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 

@@ -7,7 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {Cluster as RedisCluster} from 'ioredis';
-import {freePorts} from '../../../../harness/runtime/free-ports';
+import {freePorts} from '../../../../harness/extras/real-cluster/free-ports';
 import type {Release} from './release';
 
 const SERVERS = 3;

@@ -4,14 +4,14 @@
  * The word `undated` after the fixture's name leaves the lab's due date to Moodle.
  * The word `groups` fetches from two pairs instead, who have swapped partners since their uploads.
  * The word `numbers` lists the class by its numbers in Moodle, and then forgets Ada.
- * Read next: ../README.md, which says how to call it; ../fetches.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/fetches.long.spec.ts, its reader.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {forgetInCourse} from '../../../../harness/instructor/commands/course-undo';
-import {ChangingMoodle} from '../../moodle/changing-moodle';
-import {ConnectedCourse} from '../../moodle/connected-course';
-import {SoloMoodle} from '../../moodle/solo-moodle';
+import {forgetInCourse} from '../../../../harness/gradebook/commands/course/course-undo';
+import {ChangingMoodle} from '../../gradebook/moodle/changing-moodle';
+import {ConnectedCourse} from '../../gradebook/moodle/connected-course';
+import {SoloMoodle} from '../../gradebook/moodle/solo-moodle';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 

@@ -3,10 +3,11 @@
  *
  * Its `report 1` has written both canvas.csv and moodle.csv. A third argument keeps the files in
  * which kits before 0.12.0 remembered that.
- * Read next: ../README.md, which says how to call it; ../gradebooks.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/gradebooks.long.spec.ts, its
+ * reader.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

@@ -3,11 +3,12 @@
  *
  * Canvas's download is graded as labs 1 and 2, which have different due dates. Ada (s2) is LATE,
  * and staff have confirmed that.
- * Read next: ../README.md, which says how to call it; ../file-times.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/file-times.long.spec.ts, its
+ * reader.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

@@ -6,10 +6,11 @@
  * With `all`, it gets the rest of schema 12. Lab 2 is overdue, and only Ada hands it in. Moodle
  * has reopened Kim's attempt, and an earlier worksheet is given again. Staff confirm both items.
  * With `typed`, staff confirm nothing, but type the code into a comment, and adjust Ada's points.
- * Read next: ../README.md, which says how to call it; ../confirmations.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/confirmations.long.spec.ts, its
+ * reader.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

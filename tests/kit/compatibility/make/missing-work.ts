@@ -4,16 +4,17 @@
  * Lab 1 is fetched from the recorded Moodle, which has nothing by Eva and Ola, and hides Sam. Staff
  * excuse Sam from both labs, and give the 0 of a student who joins later. Lab 2 comes as files,
  * with a worksheet that says "No submission" for Eva. A comment has the code of that item.
- * Read next: ../README.md, which says how to call it; ../witnesses.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/witnesses.long.spec.ts, its
+ * reader.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {adjustPoints} from '../../../../harness/instructor/commands/course-adjust';
-import {excuseFromLabs} from '../../../../harness/instructor/commands/course-excuse';
-import {findAbsentees} from '../../../../harness/instructor/commands/missing-work';
-import {currentGrades} from '../../../../harness/instructor/course-folder/course-journal';
-import {ConnectedCourse} from '../../moodle/connected-course';
-import {RecordedMoodle} from '../../moodle/recorded-moodle';
+import {adjustPoints} from '../../../../harness/gradebook/commands/course/course-adjust';
+import {excuseFromLabs} from '../../../../harness/gradebook/commands/course/course-excuse';
+import {findAbsentees} from '../../../../harness/gradebook/commands/items/missing-work';
+import {currentGrades} from '../../../../harness/gradebook/course-folder/course-journal';
+import {ConnectedCourse} from '../../gradebook/moodle/connected-course';
+import {RecordedMoodle} from '../../gradebook/moodle/recorded-moodle';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 

@@ -3,15 +3,16 @@
  *
  * s1 and s2 hand in together, and have 9 and 4 in the exam's list. s3 hands in at 23:59:30 on the
  * due day, and s4 at that time on the last day of an extension.
- * Read next: ../README.md, which says how to call it; ../rules.long.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../courses/rules.long.spec.ts, which reads
+ * it.
  */
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../../harness/system/write-files';
-import {makeScratchFolder} from '../../submission/scratch-folder';
+import {makeScratchFolder} from '../../runner/submission/scratch-folder';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 

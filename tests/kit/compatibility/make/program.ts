@@ -10,8 +10,8 @@ import type {Release} from './release';
 
 const PROGRAM = /^(?:harness\/|labs\/.*\.ts$|(?:package|tsconfig[\w.]*)\.json$)/;
 /** A course needs neither pages of the manual, nor stored runs, nor the Go labs' programs. */
-const UNUSED = /\.(?:md|br)$|^harness\/go-labs\/.*(?<!\.[jt]s)$/;
-const TRIAL = /^tests\/kit\/course-folder\/(?:drawn|trial)-[\w-]+\.ts$/;
+const UNUSED = /\.(?:md|br)$|^harness\/(?:extras\/)?go-labs\/.*(?<!\.[jt]s)$/;
+const TRIAL = /^tests\/kit\/(?:course-folder|gradebook\/trials)\/(?:drawn|trial)-[\w-]+\.ts$/;
 
 export function copyProgram(release: Release, target: string): void {
   const helpers = new Set(release.files().filter(file => TRIAL.test(file)));

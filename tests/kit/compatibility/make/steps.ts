@@ -2,11 +2,12 @@
  * Makes the fixture of a course from `course new` that has graded an unfinished lab.
  *
  * s1 has finished lab 4. s2 has not written `learnCommitIndex`.
- * Read next: ../README.md, which says how to call it; ../step-points.long.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../courses/step-points.long.spec.ts, which
+ * reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

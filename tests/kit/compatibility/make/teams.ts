@@ -7,10 +7,11 @@
  * A third argument adds what is new in schema 10. s7 and s8 are a declared team with an extension.
  * s9 and s10 hand in late on Moodle. The grading's worksheet has the extension of s9. A later one
  * has that of s10, and calls her work a draft, which the last act confirms.
- * Read next: ../README.md, which says how to call it; ../rules.long.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../courses/rules.long.spec.ts, which reads
+ * it.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

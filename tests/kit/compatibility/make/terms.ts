@@ -3,7 +3,7 @@
  *
  * Two students hand in labs 1 and 2. An assistant's lab 2 is merged into the term's folder; or two
  * shards write into it; or Moodle calls the same students by other numbers.
- * Read next: ../terms.long.spec.ts, which reads them.
+ * Read next: ../courses/terms.long.spec.ts, which reads them.
  */
 import fs from 'node:fs';
 import path from 'node:path';

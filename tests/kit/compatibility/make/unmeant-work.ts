@@ -4,14 +4,15 @@
  * Ann's second attempt is the skeleton, Bob's log.ts lacks an export, and Cem's draft lies beside
  * his zip. Dee is late, which the marking sheet records. Her lab 3 throws while it loads, and comes
  * without the earlier labs.
- * Read next: ../README.md, which says how to call it; ../unmeant-work.long.spec.ts, its reader.
+ * Read next: ../README.md, which says how to call it; ../courses/unmeant-work.long.spec.ts, its
+ * reader.
  */
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {shortGrading} from '../../grade/run/short-grading';
+import {shortGrading} from '../../gradebook/grading/short-grading';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

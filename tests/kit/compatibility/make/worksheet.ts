@@ -5,8 +5,8 @@
  * Read next: ../README.md, which says how to call it; ../items/worksheet.long.spec.ts, its reader.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {writeWorksheet} from '../../course-folder/moodle-worksheet';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {writeWorksheet} from '../../gradebook/trials/moodle-worksheet';
 import {fixture} from '../fixtures';
 import {CourseMaker} from './course-maker';
 

@@ -8,7 +8,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readStudentsFile} from '../../../../harness/instructor/course-folder/class-list';
+import {readStudentsFile} from '../../../../harness/gradebook/course-folder/class-list';
 import {readActs} from '../../../../harness/protocols';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {expectJsonRead, expectSameDialogue, isJsonExample} from './json-examples';

@@ -114,7 +114,7 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
   {
     fits: /^'[\w-]+': \{\s+(?:title|harm):/,
     complete: example => `
-      import type {RuleRows} from 'flotilla/harness/rules/row';
+      import type {RuleRows} from 'flotilla/harness/scenario/rules/row';
       import {userOf} from 'flotilla/harness/world/lab-failure';
       const rows: RuleRows = {${example}};
       console.log(JSON.stringify(rows));`,

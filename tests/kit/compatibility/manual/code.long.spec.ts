@@ -10,7 +10,7 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {asModule, errorsIn, expectAsShown} from '../../house/typescript-samples';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 import {kitCopy} from '../kit-with-tests';
 import {typeErrorsIn} from '../type-errors';
 import {CODE_FRAMES} from './code-frames';

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import {IS_FULL_SIZE} from '../../full-size';
-import {useShortGrading} from '../../grade/run/short-grading';
+import {useShortGrading} from '../../gradebook/grading/short-grading';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
 import {EditedKit} from './edited-kit';
@@ -22,7 +22,7 @@ const GUIDES = [
 /** These lines are only parsed here. Each row says why. */
 const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^test\b/, 'command-lines.long.spec.ts lists its tests, and the kit runs all tests anyway'],
-  [/^course release\b/, 'course-folder/first-term.long.spec.ts makes a release'],
+  [/^course release\b/, 'gradebook/commands/course/first-term.long.spec.ts makes a release'],
   [/^(cluster|shards)\b/, 'it needs fixed ports'],
   [/ \/volume\//, 'it needs a container, in which grade/recipes/containers.long.spec.ts runs it'],
   [/^go-(labs|test) /, 'it needs the reader\'s solution in Go'],

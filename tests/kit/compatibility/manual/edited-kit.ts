@@ -6,7 +6,7 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {copyKit} from '../../../../harness/tools/versions/kit-copy';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 import {flotillaWords, splitWords} from './command-lines';
 import {runNode} from './run-node';
 

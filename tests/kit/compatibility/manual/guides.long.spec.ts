@@ -2,7 +2,7 @@
  * The guide to a first term and the shell scripts of every manual run with today's kit.
  *
  * The usual run tries only the script for Slurm, on one scenario.
- * Read next: ../../course-folder/first-term.long.spec.ts, which follows today's guide.
+ * Read next: ../../gradebook/commands/course/first-term.long.spec.ts, which follows today's guide.
  */
 import {expect} from 'chai';
 import {zipSync} from 'fflate';
@@ -10,12 +10,12 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../harness/grade/model/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {IS_FULL_SIZE, bySize, itAtFullSize} from '../../full-size';
-import {shortGrading} from '../../grade/run/short-grading';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {shortGrading} from '../../gradebook/grading/short-grading';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 import {EditedKit} from './edited-kit';
 import {Instructor, uploadName} from './instructor';
 import {manualFiles, tryEach} from './pages';

@@ -9,10 +9,10 @@ import path from 'node:path';
 import ts from 'typescript';
 import {StateReports} from '../../../../harness/guests/state-reports';
 import type {Input} from '../../../../harness/host/box';
-import {COURSE_FILE, readRules} from '../../../../harness/instructor/inputs/policy-file';
+import {COURSE_FILE, readRules} from '../../../../harness/gradebook/inputs/policy-file';
 import {
   HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject,
-} from '../../../../harness/programs/wire';
+} from '../../../../harness/scenario/programs/wire';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {OWN_LAB_PAGE} from './snippets';
 import type {Snippet} from './snippets';

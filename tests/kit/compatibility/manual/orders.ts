@@ -1,11 +1,11 @@
 /** Gives a line that a page types at a running cluster or job to the code that reads such lines. */
 import {expect} from 'chai';
-import {JobRun} from '../../../../harness/runtime/mapreduce/job-run';
-import {repeatRequest} from '../../../../harness/runtime/repeat-order';
-import {MEMBER_ORDERS, carryOutOrder} from '../../../../harness/runtime/typed-orders';
-import type {OrderParts} from '../../../../harness/runtime/typed-orders';
-import {FakeFrontEnd} from '../../runtime/fake-front-end';
-import {FakeStore} from '../../runtime/fake-store';
+import {JobRun} from '../../../../harness/extras/real-cluster/mapreduce/job-run';
+import {repeatRequest} from '../../../../harness/extras/real-cluster/repeat-order';
+import {MEMBER_ORDERS, carryOutOrder} from '../../../../harness/extras/real-cluster/typed-orders';
+import type {OrderParts} from '../../../../harness/extras/real-cluster/typed-orders';
+import {FakeFrontEnd} from '../../extras/real-cluster/fake-front-end';
+import {FakeStore} from '../../extras/real-cluster/fake-store';
 
 export async function expectOrderUnderstood(line: string): Promise<void> {
   if (/^\w+ W\d/.test(line)) {

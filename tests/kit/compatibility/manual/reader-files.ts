@@ -1,7 +1,7 @@
 /** Writes the files that the manuals' command lines expect of their reader: a class of one. */
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
-import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
+import {listUnitExamples} from '../../../../harness/gradebook/similarity/unit-examples';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';

@@ -31,7 +31,7 @@ export const TRIALS: readonly Trial[] = [
   },
   {fits: /^add a mutant/, reads: /^\w+$|np[mx] .*<id>/, follow: addMutant},
   {fits: /^add a freedom/, reads: /^(change|edits)$|--freedoms/, follow: addFreedom},
-  {fits: /^add a rule/, reads: /^harness\/rules\/rows/, follow: addRule},
+  {fits: /^add a rule/, reads: /^harness\/scenario\/rules\/rows/, follow: addRule},
   {fits: /^add a core lab/, follow: addCoreLab},
 ];
 
@@ -100,7 +100,7 @@ function addFreedom(kit: EditedKit, recipe: Excerpt): void {
 
 function addRule(kit: EditedKit, recipe: Excerpt): void {
   const hint = `Does ${ID} hold?`;
-  const rows = findCode(recipe, /^harness\/rules\/rows\//);
+  const rows = findCode(recipe, /^harness\/scenario\/rules\/rows\//);
   kit.write(`${CHECKS}/added.ts`, `
     import type {RaftCheck} from '../cluster/raft-watch';
     import {refuse} from './failures';

@@ -1,10 +1,10 @@
 /** An ordinary term gives the last release's points, and needs no more commands or checks. */
 import {expect} from 'chai';
-import {PLAIN_EVENT} from '../../course-folder/drawn-events';
-import type {Setting, TermEvent} from '../../course-folder/drawn-events';
-import {readReport} from '../../course-folder/kit-process';
-import type {KitProcess} from '../../course-folder/kit-process';
-import {withEventStaff} from '../../course-folder/trial-events';
+import {PLAIN_EVENT} from '../../gradebook/trials/drawn-events';
+import type {Setting, TermEvent} from '../../gradebook/trials/drawn-events';
+import {readReport} from '../../gradebook/trials/kit-process';
+import type {KitProcess} from '../../gradebook/trials/kit-process';
+import {withEventStaff} from '../../gradebook/trials/trial-events';
 import {casesToTest} from '../../full-size';
 import {LAST_RELEASE} from '../fixtures';
 import {useBothKits} from './released-kit';

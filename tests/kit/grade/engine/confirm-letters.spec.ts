@@ -1,12 +1,12 @@
 /** Confirming by comparing letters: what is not the very line expected is read, and judged. */
 import crypto from 'node:crypto';
 import {expect} from 'chai';
-import {confirm} from '../../../../harness/instructor/grader/engine/confirm';
-import type {Difference} from '../../../../harness/instructor/grader/engine/confirm';
+import {confirm} from '../../../../harness/grade/engine/confirm';
+import type {Difference} from '../../../../harness/grade/engine/confirm';
 import type {BoxRecord} from '../../../../harness/host/recording-host';
-import {RenewableHost} from '../../../../harness/instructor/grader/engine/renewable-host';
+import {RenewableHost} from '../../../../harness/grade/engine/renewable-host';
 import type {BoxInput, Effect, Input} from '../../../../harness/host/box';
-import {ProcessHost} from '../../../../harness/host/process-host';
+import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {badGuest} from '../../host/bad-guests';
 
 const INPUTS = 300;

@@ -4,7 +4,7 @@
 import {expect} from 'chai';
 import {HostDied} from '../../../../harness/host/box';
 import type {BatchEffects, BoxInput, BoxSpec, Effect, Host} from '../../../../harness/host/box';
-import {confirm} from '../../../../harness/instructor/grader/engine/confirm';
+import {confirm} from '../../../../harness/grade/engine/confirm';
 import {RecordingHost} from '../../../../harness/host/recording-host';
 
 /** What all boxes of one process can reach, if they break out. */

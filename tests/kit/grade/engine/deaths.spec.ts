@@ -2,8 +2,8 @@
  * A submission whose processes have to be ended again and again is graded in minutes, not hours.
  */
 import {expect} from 'chai';
-import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
-import {RenewableHost} from '../../../../harness/instructor/grader/engine/renewable-host';
+import {ProcessBudget} from '../../../../harness/grade/engine/process-budget';
+import {RenewableHost} from '../../../../harness/grade/engine/renewable-host';
 import {HostDied} from '../../../../harness/host/box';
 import type {BatchEffects, DeathCause, Host} from '../../../../harness/host/box';
 

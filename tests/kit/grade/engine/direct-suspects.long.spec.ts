@@ -6,12 +6,12 @@ import sinon from 'sinon';
 import {root} from '../../../../harness/host/register.js';
 import {
   listDirectTests, withDirectTests,
-} from '../../../../harness/instructor/grader/engine/direct-stage';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
+} from '../../../../harness/grade/engine/direct-stage';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {findMistakes} from '../../../../harness/gradebook/points/own-mistakes';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {runSeed} from '../../../../harness/scenario/run';

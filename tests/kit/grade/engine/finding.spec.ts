@@ -1,9 +1,9 @@
 /** Results name the rule that broke, but not to everybody. */
 import {expect} from 'chai';
-import {findingOf} from '../../../../harness/instructor/grader/engine/finding';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import {findingOf} from '../../../../harness/grade/engine/finding';
+import type {Task} from '../../../../harness/grade/engine/tasks';
 import type {FailureParts} from '../../../../harness/world/lab-failure';
-import {failed, passed} from '../../report/trace-builder';
+import {failed, passed} from '../../feedback/report/trace-builder';
 
 const VOTED_TWICE: FailureParts = {
   kind: 'safety', rule: 'one-vote', claim: 'One vote a term is broken: S1 voted twice.',

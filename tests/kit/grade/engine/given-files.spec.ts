@@ -1,12 +1,12 @@
 /**
  * The grader tells a lab that was not begun by the digests of the skeleton.
  *
- * Read next: untouched.spec.ts.
+ * Read next: model/untouched.spec.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {codeDigest, textDigest} from '../../../../harness/instructor/model/untouched';
+import {codeDigest, textDigest} from '../../../../harness/grade/model/untouched';
 import {expectFresh} from '../../house/refresh/fresh-files';
 import {isOfOwnLab} from '../../shipped-labs';
 
@@ -14,7 +14,7 @@ const skeleton = path.join(root, 'skeleton');
 
 describe('the digests of the given files', () => {
   it('are those of today\'s skeleton, and keep the former ones', () => {
-    const file = path.join(root, 'harness/instructor/model/given-files.json');
+    const file = path.join(root, 'harness/grade/model/given-files.json');
     const known = JSON.parse(fs.readFileSync(file, 'utf8'));
     const digests = Object.fromEntries(fs.readdirSync(skeleton, {recursive: true, encoding: 'utf8'})
       .filter(file => !isOfOwnLab(`skeleton/${file.replaceAll(path.sep, '/')}`))

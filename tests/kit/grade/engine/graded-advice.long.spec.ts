@@ -1,14 +1,14 @@
 /** Feedback must not send a student to correct code, or to a lab that can wait. */
 import {expect} from 'chai';
-import {listDirectTests} from '../../../../harness/instructor/grader/engine/direct-stage';
-import type {Grade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import type {Policy} from '../../../../harness/instructor/model/policy';
-import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
-import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
-import {summaryOf} from '../../../../harness/instructor/reports/formats/summary';
-import {studentPage} from '../../../../harness/instructor/reports/html/html-report';
-import {findSuspects} from '../../../../harness/instructor/reports/suspects';
+import {listDirectTests} from '../../../../harness/grade/engine/direct-stage';
+import type {Grade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import type {Policy} from '../../../../harness/grade/model/policy';
+import {findMistakes} from '../../../../harness/gradebook/points/own-mistakes';
+import {feedbackOf} from '../../../../harness/gradebook/reports/feedback';
+import {summaryOf} from '../../../../harness/gradebook/reports/formats/summary';
+import {studentPage} from '../../../../harness/gradebook/reports/html/html-report';
+import {findSuspects} from '../../../../harness/gradebook/reports/suspects';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';

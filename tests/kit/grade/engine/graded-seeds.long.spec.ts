@@ -8,12 +8,12 @@
  * ../../alternatives/alternatives.long.spec.ts, on all seeds.
  */
 import {expect} from 'chai';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {Watchdog} from '../../../../harness/host/watchdog';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import type {Policy} from '../../../../harness/instructor/model/policy';
+import {Watchdog} from '../../../../harness/host/limits/watchdog';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import type {Policy} from '../../../../harness/grade/model/policy';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {resultOf} from '../../../../harness/scenario/results';

@@ -2,15 +2,15 @@
  * From findings to a lab's grade: the better run counts, and says no more than it may.
  */
 import {expect} from 'chai';
-import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
-import {unconfirmed} from '../../../../harness/instructor/grader/engine/finding';
-import {labFound} from '../../../../harness/instructor/grader/engine/lab-found';
-import type {LabFindings} from '../../../../harness/instructor/grader/engine/lab-found';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {roundPoints} from '../../../../harness/instructor/model/grade';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {labGrade} from '../../../../harness/instructor/points/settle-lab';
+import type {Finding} from '../../../../harness/grade/engine/finding';
+import {unconfirmed} from '../../../../harness/grade/engine/finding';
+import {labFound} from '../../../../harness/grade/engine/lab-found';
+import type {LabFindings} from '../../../../harness/grade/engine/lab-found';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import {roundPoints} from '../../../../harness/grade/model/grade';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {labGrade} from '../../../../harness/gradebook/points/settle-lab';
 import type {Verdict} from '../../../../harness/scenario/outcome';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {bySize, casesToTest} from '../../full-size';

@@ -1,10 +1,10 @@
 /** Which worlds of a lab are under way together. */
 import {expect} from 'chai';
-import {runsOf} from '../../../../harness/instructor/grader/engine/lab-runs';
-import type {Ran} from '../../../../harness/instructor/grader/engine/lab-runs';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {runsOf} from '../../../../harness/grade/engine/lab-runs';
+import type {Ran} from '../../../../harness/grade/engine/lab-runs';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import type {SeedRun} from '../../../../harness/scenario/run';
 import {Trace} from '../../../../harness/world/trace';

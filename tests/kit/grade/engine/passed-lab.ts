@@ -1,11 +1,11 @@
 /** A lab in which everything passes but what is named, graded by a policy. */
-import {labFound} from '../../../../harness/instructor/grader/engine/lab-found';
-import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import type {Policy} from '../../../../harness/instructor/model/policy';
-import {labGrade} from '../../../../harness/instructor/points/settle-lab';
+import {labFound} from '../../../../harness/grade/engine/lab-found';
+import type {Finding} from '../../../../harness/grade/engine/finding';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import type {Policy} from '../../../../harness/grade/model/policy';
+import {labGrade} from '../../../../harness/gradebook/points/settle-lab';
 import type {Lab} from '../../../../harness/scenario/labs';
 
 export function passedWithout(lab: Lab, policy: Policy, ...lost: readonly string[]): LabGrade {

@@ -4,9 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {root} from '../../../../harness/host/register.js';
-import type {Difference} from '../../../../harness/instructor/grader/engine/confirm';
-import type {Grade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import type {Difference} from '../../../../harness/grade/engine/confirm';
+import type {Grade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {LabFailure} from '../../../../harness/world/lab-failure';
@@ -14,10 +14,10 @@ import {editedText} from '../../mutants/edited-text';
 import {suiteGrader} from './suite-grader';
 import type {SuiteGrader} from './suite-grader';
 
-const putOff = require('../../../../harness/instructor/grader/engine/put-off-failures') as
-  typeof import('../../../../harness/instructor/grader/engine/put-off-failures');
-const confirming = require('../../../../harness/instructor/grader/engine/confirm') as
-  typeof import('../../../../harness/instructor/grader/engine/confirm');
+const putOff = require('../../../../harness/grade/engine/put-off-failures') as
+  typeof import('../../../../harness/grade/engine/put-off-failures');
+const confirming = require('../../../../harness/grade/engine/confirm') as
+  typeof import('../../../../harness/grade/engine/confirm');
 const results = require('../../../../harness/scenario/results') as
   typeof import('../../../../harness/scenario/results');
 const runs = require('../../../../harness/scenario/run') as

@@ -1,12 +1,12 @@
 /** Long failures get no second run once their rule has repeated, and only then. */
 import {expect} from 'chai';
-import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
-import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
-import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import type {Finding} from '../../../../harness/grade/engine/finding';
+import {ProcessBudget} from '../../../../harness/grade/engine/process-budget';
+import {runTasks} from '../../../../harness/grade/engine/run-tasks';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {findReference} from '../../../../harness/scenario/subject';
 import {LabFailure} from '../../../../harness/world/lab-failure';

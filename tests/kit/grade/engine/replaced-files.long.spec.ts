@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {withUsedLabs} from '../../../../harness/instructor/grader/engine/stand-ins';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import type {Policy} from '../../../../harness/instructor/model/policy';
+import {withUsedLabs} from '../../../../harness/grade/engine/stand-ins';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import type {Policy} from '../../../../harness/grade/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';

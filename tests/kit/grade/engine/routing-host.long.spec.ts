@@ -1,16 +1,16 @@
 /**
  * Two authors in two processes give the trace that one host gives.
  *
- * Read next: harness/instructor/grader/engine/routing-host.ts.
+ * Read next: harness/grade/engine/routing-host.ts.
  */
 import {expect} from 'chai';
 import path from 'node:path';
 import type {BatchEffects, BoxInput, BoxSpec, Host} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {ProcessHost} from '../../../../harness/host/process-host';
+import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {
   RoutingHost, isOfReference,
-} from '../../../../harness/instructor/grader/engine/routing-host';
+} from '../../../../harness/grade/engine/routing-host';
 import type {ScenarioDefinition, ScenarioOptions} from '../../../../harness/scenario/definition';
 import {runSeed} from '../../../../harness/scenario/run';
 import {PROGRAMS, findSubject, modulesOf} from '../../../../harness/scenario/subject';

@@ -3,16 +3,16 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
-import {findingOf} from '../../../../harness/instructor/grader/engine/finding';
-import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
-import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
-import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
+import {findingOf} from '../../../../harness/grade/engine/finding';
+import type {Finding} from '../../../../harness/grade/engine/finding';
+import {ProcessBudget} from '../../../../harness/grade/engine/process-budget';
+import {runTasks} from '../../../../harness/grade/engine/run-tasks';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import {samplesFolder} from '../../../../harness/gradebook/grading/make-samples';
 import {HostDied} from '../../../../harness/host/box';
 import type {BatchEffects, BoxInput, Host} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';

@@ -7,20 +7,20 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
-import {safeFeedback} from '../../../../harness/instructor/grader/engine/failure-feedback';
-import {findIn} from '../../../../harness/instructor/grader/engine/grade-submission';
+import {safeFeedback} from '../../../../harness/grade/engine/failure-feedback';
+import {findIn} from '../../../../harness/grade/engine/grade-submission';
 import type {
   GradingOptions, SandboxOptions,
-} from '../../../../harness/instructor/grader/engine/grade-submission';
-import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
-import {KeptSandbox} from '../../../../harness/instructor/grader/sandbox/kept-sandbox';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import type {Grade} from '../../../../harness/instructor/model/grade';
+} from '../../../../harness/grade/engine/grade-submission';
+import {gradeAlone} from '../../../../harness/gradebook/points/grade-alone';
+import {KeptSandbox} from '../../../../harness/grade/sandbox/kept-sandbox';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Grade} from '../../../../harness/grade/model/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
-const confirming = require('../../../../harness/instructor/grader/engine/confirm') as
-  typeof import('../../../../harness/instructor/grader/engine/confirm');
+const confirming = require('../../../../harness/grade/engine/confirm') as
+  typeof import('../../../../harness/grade/engine/confirm');
 
 /** A grading leaves out these steps. Confirming starts up to seven processes. */
 export type Skips = readonly ('confirming' | 'fix first')[];

@@ -1,14 +1,14 @@
 /** A graded report names a function, unless that would mean waiting for a dead process again. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
-import {functionToFixOn} from '../../../../harness/instructor/grader/engine/suspected-function';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import type {Finding} from '../../../../harness/grade/engine/finding';
+import {functionToFixOn} from '../../../../harness/grade/engine/suspected-function';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Reach} from '../../../../harness/host/reach';
 import {scripts} from '../../../../harness/host/surroundings';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {layOver} from '../../freedoms/lay-over';
 

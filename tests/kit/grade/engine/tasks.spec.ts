@@ -2,9 +2,9 @@
  * What is run for a lab: the same everywhere, on seeds that only the policy's secret tells.
  */
 import {expect} from 'chai';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import type {Policy} from '../../../../harness/instructor/model/policy';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import type {Policy} from '../../../../harness/grade/model/policy';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {findLab} from '../../../../harness/scenario/labs';
 

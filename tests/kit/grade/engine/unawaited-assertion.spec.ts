@@ -1,9 +1,9 @@
 /** The grader fails a course's test whose assertion nobody awaits, and grades the other tests. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
-import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
-import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import {ProcessBudget} from '../../../../harness/grade/engine/process-budget';
+import {runTasks} from '../../../../harness/grade/engine/run-tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
 import {findLab} from '../../../../harness/scenario/labs';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {fail} from '../../scenario/fixtures/left-work';

@@ -1,17 +1,17 @@
 /** An ungraded lab runs without the student's own tests, and no result shows a difference. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {onOneBrokenImplementation} from '../../../../harness/instructor/grader/control-tests';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {onOneBrokenImplementation} from '../../../../harness/grade/control-tests';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {editedText} from '../../mutants/edited-text';
 import {suiteGrader} from './suite-grader';
 
-const standIns = require('../../../../harness/instructor/grader/engine/stand-ins') as
-  typeof import('../../../../harness/instructor/grader/engine/stand-ins');
+const standIns = require('../../../../harness/grade/engine/stand-ins') as
+  typeof import('../../../../harness/grade/engine/stand-ins');
 const runs = require('../../../../harness/scenario/run') as
   typeof import('../../../../harness/scenario/run');
 

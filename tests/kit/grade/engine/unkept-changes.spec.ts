@@ -1,6 +1,6 @@
 /** The grader notices the changes that a stand-in drops without an error. */
 import {expect} from 'chai';
-import {hasUnkeptChange} from '../../../../harness/instructor/grader/engine/unkept-changes';
+import {hasUnkeptChange} from '../../../../harness/grade/engine/unkept-changes';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {coreLabs} from '../../../../harness/scenario/labs';
 

@@ -1,7 +1,7 @@
 /** A world that is over with the first loop is spared the others: counted in inputs that ran. */
 import {expect} from 'chai';
-import {LimitWatch} from '../../../../harness/instructor/grader/engine/limit-watch';
-import {UntilLoop} from '../../../../harness/instructor/grader/engine/until-loop';
+import {LimitWatch} from '../../../../harness/grade/engine/limit-watch';
+import {UntilLoop} from '../../../../harness/grade/engine/until-loop';
 import {HostDied} from '../../../../harness/host/box';
 import type {BatchEffects, BoxInput, Effect, Fault} from '../../../../harness/host/box';
 import type {AskingHost} from '../../../../harness/scenario/served-tests';

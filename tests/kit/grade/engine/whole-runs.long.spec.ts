@@ -1,8 +1,8 @@
 /** A score comes from one whole run, and a stand-in keeps what a student has added to a class. */
 import {expect} from 'chai';
-import {withUsedLabs} from '../../../../harness/instructor/grader/engine/stand-ins';
-import type {LabGrade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {withUsedLabs} from '../../../../harness/grade/engine/stand-ins';
+import type {LabGrade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';

@@ -5,10 +5,10 @@ import os from 'node:os';
 import path from 'node:path';
 import {
   isCalled, strayIn, submissionAt, submissionsIn,
-} from '../../../../harness/instructor/intake/class-folder';
-import {Refused, take} from '../../../../harness/instructor/intake/submission';
-import type {Submission} from '../../../../harness/instructor/intake/submission';
-import {notesOnCopies} from '../../../../harness/instructor/people/who-is-who';
+} from '../../../../harness/grade/intake/class-folder';
+import {Refused, take} from '../../../../harness/grade/intake/submission';
+import type {Submission} from '../../../../harness/grade/intake/submission';
+import {notesOnCopies} from '../../../../harness/gradebook/people/who-is-who';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {zipOf} from './archives';
 

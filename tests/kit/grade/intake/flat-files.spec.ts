@@ -1,16 +1,16 @@
 /**
  * Files of electives that are handed in without their folder.
  *
- * Read next: ../../../../harness/submission/intake/flat-files.ts.
+ * Read next: ../../../../harness/runner/submission/intake/flat-files.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {submissionsIn} from '../../../../harness/instructor/intake/class-folder';
-import {take} from '../../../../harness/instructor/intake/submission';
-import type {Taken} from '../../../../harness/instructor/intake/submission';
-import {takeUploads} from '../../../../harness/instructor/intake/uploads';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import {take} from '../../../../harness/grade/intake/submission';
+import type {Taken} from '../../../../harness/grade/intake/submission';
+import {takeUploads} from '../../../../harness/grade/intake/uploads';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {ownLabs} from '../../shipped-labs';

@@ -3,13 +3,13 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {submissionsIn} from '../../../../harness/instructor/intake/class-folder';
-import {take} from '../../../../harness/instructor/intake/submission';
-import type {Submission} from '../../../../harness/instructor/intake/submission';
-import {rowsOfDownload} from '../../../../harness/instructor/reports/formats/moodle-rows';
-import {packHandIn} from '../../../../harness/submission/hand-in-zip';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import {take} from '../../../../harness/grade/intake/submission';
+import type {Submission} from '../../../../harness/grade/intake/submission';
+import {rowsOfDownload} from '../../../../harness/gradebook/reports/formats/moodle-rows';
+import {packHandIn} from '../../../../harness/runner/submission/hand-in-zip';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 

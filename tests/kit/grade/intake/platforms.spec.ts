@@ -3,9 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {strayIn, submissionsIn} from '../../../../harness/instructor/intake/class-folder';
-import {take} from '../../../../harness/instructor/intake/submission';
-import type {PlatformName, Submission} from '../../../../harness/instructor/intake/submission';
+import {strayIn, submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import {take} from '../../../../harness/grade/intake/submission';
+import type {PlatformName, Submission} from '../../../../harness/grade/intake/submission';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {zipOf} from './archives';
 

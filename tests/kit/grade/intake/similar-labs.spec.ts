@@ -1,6 +1,6 @@
 /** An instructor's own lab may have a folder or a file whose name is near another lab's. */
 import {expect} from 'chai';
-import {withLabNames} from '../../../../harness/submission/intake/lab-names';
+import {withLabNames} from '../../../../harness/runner/submission/intake/lab-names';
 
 const LAB_FILES = new Set([
   'log.ts', 'paxos/acceptor.ts', 'paxos-2/acceptor.ts', 'journal/log-2.ts',

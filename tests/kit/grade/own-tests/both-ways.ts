@@ -10,10 +10,10 @@ import {
 import type {StudentTestResult} from '../../../../harness/guests/student-tests/test-collector';
 import type {ModuleSource} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {ProcessHost} from '../../../../harness/host/process-host';
+import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {compile, root} from '../../../../harness/host/register.js';
-import {Watchdog} from '../../../../harness/host/watchdog';
-import {FaultWatch} from '../../../../harness/scenario/fault-watch';
+import {Watchdog} from '../../../../harness/host/limits/watchdog';
+import {FaultWatch} from '../../../../harness/scenario/errors/fault-watch';
 import {ServedTests} from '../../../../harness/scenario/served-tests';
 import type {ServedTestsOptions} from '../../../../harness/scenario/served-tests';
 import {StudentTests} from '../../../../harness/scenario/student-tests';

@@ -4,9 +4,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {ProcessHost} from '../../../../harness/host/process-host';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {root} from '../../../../harness/host/register.js';
 import {ServedTests} from '../../../../harness/scenario/served-tests';
 import type {StudentTestsRun} from '../../../../harness/scenario/student-tests';

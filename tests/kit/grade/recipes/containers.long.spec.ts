@@ -9,7 +9,7 @@ import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import type {Grade} from '../../../../harness/instructor/model/grade';
+import type {Grade} from '../../../../harness/grade/model/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';

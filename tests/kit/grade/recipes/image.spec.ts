@@ -1,6 +1,6 @@
 /** Checks the example image without starting it. A page that it lacks would cause no error. */
 import {expect} from 'chai';
-import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
+import {listUnitExamples} from '../../../../harness/gradebook/similarity/unit-examples';
 import {liesIn} from '../../../../harness/parts/kit-files';
 import {dockerLaunch, podLaunch, readDockerfile} from './container-recipes';
 

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize, itAtFullSize} from '../../full-size';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 import {runGit, solved, TERM_POLICY} from './mock-github';
 import type {Files} from './mock-github';
 import {skipUnlessLikeRunner, StaffRepository} from './staff-repository';

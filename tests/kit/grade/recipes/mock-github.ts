@@ -9,7 +9,7 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {skipBecause} from '../../skip';
-import {writeFiles} from '../../submission/drawn-skeleton';
+import {writeFiles} from '../../runner/submission/drawn-skeleton';
 
 export type Files = Readonly<Record<string, string>>;
 

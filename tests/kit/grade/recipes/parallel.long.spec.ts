@@ -7,7 +7,7 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {skipBecause} from '../../skip';
-import {shortGrading} from '../run/short-grading';
+import {shortGrading} from '../../gradebook/grading/short-grading';
 
 const SCRIPT = path.join(root, 'docs/examples/parallel.sh');
 

@@ -1,7 +1,8 @@
 /**
  * The example workflows are pinned, and keep secrets away from students' code.
  *
- * Read next: classroom.long.spec.ts and matrix.long.spec.ts, which run their steps.
+ * Read next: gradebook/reports/formats/classroom.long.spec.ts and matrix.long.spec.ts, which run
+ * their steps.
  */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';

@@ -1,7 +1,7 @@
 /** What a program prints is read up to its end, and no longer. */
 import {expect} from 'chai';
 import {spawn} from 'node:child_process';
-import {capture} from '../../../../harness/instructor/grader/sandbox/captured';
+import {capture} from '../../../../harness/grade/sandbox/captured';
 import {HANGS_AFTER_MS} from '../../waiting';
 
 describe('a program that ends', () => {

@@ -1,7 +1,7 @@
 /** The grader's type checker: one that does not run here is no submission's fault. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {checkerFolder} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import {checkerFolder} from '../../../../harness/grade/sandbox/sandbox';
 import {packageFolder} from '../../../../harness/host/folders.js';
 
 describe('the type checker of the grader', () => {

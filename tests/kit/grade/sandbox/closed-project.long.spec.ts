@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../../harness/system/write-files';
@@ -76,7 +76,7 @@ describe('a closed list of files', () => {
 
   it('has a library or a file of the kit that the code names', async () => {
     const stage = await shutIn.stageOf({'log.ts': `/// <reference lib="dom" />
-      import type {Death} from '../harness/host/death';
+      import type {Death} from '../harness/host/process/death';
       export type All = [Death, HTMLElement];`});
     expect(await stage.typeErrors()).to.deep.equal([]);
   });

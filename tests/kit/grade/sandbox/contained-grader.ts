@@ -1,8 +1,8 @@
 /** A container's first process: it finds a sandbox, uses it, reports, and waits for stdin's end. */
-import {SERVERS} from '../../../../harness/instructor/grader/sandbox/limits';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import type {Tier} from '../../../../harness/instructor/model/sandbox-identity';
-import {childrenOf} from '../../../../harness/system/process-tree';
+import {SERVERS} from '../../../../harness/grade/sandbox/limits';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Tier} from '../../../../harness/grade/model/sandbox-identity';
+import {childrenOf} from '../../../../harness/system/processes/process-tree';
 
 const LEAVES_ORPHANS = `for (let count = 0; count < 15; count++) {
   require('child_process').spawn('/bin/sleep', ['600'], {stdio: 'ignore'}).unref();

@@ -5,15 +5,15 @@ import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
 import {root} from '../../../../harness/host/register.js';
-import {findIn} from '../../../../harness/instructor/grader/engine/grade-submission';
-import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
-import {KeptSandbox} from '../../../../harness/instructor/grader/sandbox/kept-sandbox';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import type {Grade} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
-import {findMistakes} from '../../../../harness/instructor/points/own-mistakes';
+import {findIn} from '../../../../harness/grade/engine/grade-submission';
+import {findDeno} from '../../../../harness/grade/sandbox/deno';
+import {KeptSandbox} from '../../../../harness/grade/sandbox/kept-sandbox';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Grade} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {gradeAlone} from '../../../../harness/gradebook/points/grade-alone';
+import {findMistakes} from '../../../../harness/gradebook/points/own-mistakes';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
@@ -21,8 +21,8 @@ import {casesToTest} from '../../full-size';
 import {editedText} from '../../mutants/edited-text';
 import {allMutants} from '../../mutants/lay-over';
 
-const standIns = require('../../../../harness/instructor/grader/engine/stand-ins') as
-  typeof import('../../../../harness/instructor/grader/engine/stand-ins');
+const standIns = require('../../../../harness/grade/engine/stand-ins') as
+  typeof import('../../../../harness/grade/engine/stand-ins');
 
 /** The reference, with at most one file changed. */
 interface Case {

@@ -3,9 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {inspect} from 'node:util';
-import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
-import type {Deno} from '../../../../harness/instructor/grader/sandbox/deno';
-import type {SandboxReport} from '../../../../harness/instructor/model/grade';
+import {findDeno} from '../../../../harness/grade/sandbox/deno';
+import type {Deno} from '../../../../harness/grade/sandbox/deno';
+import type {SandboxReport} from '../../../../harness/grade/model/grade';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {Ground, SECRET} from '../../attacks/ground';
 import {skipBecause} from '../../skip';
@@ -28,7 +28,8 @@ const PRELUDE = `const fs = require('fs');
   const dataUrl = 'data:text/javascript,' + reExport;`;
 
 const STARTS_WATCHDOG = `require(process.cwd() + '/harness/host/register.js');
-  globalThis.watchdog = require(process.cwd() + '/harness/host/watchdog.ts').Watchdog.start();`;
+  globalThis.watchdog = require(process.cwd() + '/harness/host/limits/watchdog.ts')
+    .Watchdog.start();`;
 
 const NO_READ = /Requires read access/;
 const NO_NET = /Requires net access/;

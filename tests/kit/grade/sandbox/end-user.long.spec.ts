@@ -4,7 +4,7 @@ import childProcess from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {endUser, isRoot} from '../../../../harness/instructor/grader/sandbox/place';
+import {endUser, isRoot} from '../../../../harness/grade/sandbox/place';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {skipBecause} from '../../skip';
 

@@ -1,7 +1,7 @@
 /** Every kind of process for boxes starts. `flotilla versions` runs this on each Node.js. */
 import {expect} from 'chai';
-import {FailedStart} from '../../../../harness/instructor/grader/sandbox/failed-start';
-import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import {FailedStart} from '../../../../harness/grade/sandbox/failed-start';
+import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {ShutIn} from './shut-in';
 
 const KINDS = {

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {
   ProcessShortage, isLastingShortage,
-} from '../../../../harness/instructor/grader/sandbox/process-shortage';
+} from '../../../../harness/grade/sandbox/process-shortage';
 
 describe('a shortage of processes', () => {
   const shortage = new ProcessShortage('EAGAIN');

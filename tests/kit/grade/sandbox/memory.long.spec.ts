@@ -2,14 +2,14 @@
 import {expect} from 'chai';
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {CONFINEMENTS} from '../../../../harness/instructor/grader/sandbox/confinement';
+import {CONFINEMENTS} from '../../../../harness/grade/sandbox/confinement';
 import {
   canSeeMemory, memoryUsedMb,
-} from '../../../../harness/instructor/grader/sandbox/memory-used';
-import {isRoot} from '../../../../harness/instructor/grader/sandbox/place';
-import {processesBelow} from '../../../../harness/system/process-tree';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import type {Tier} from '../../../../harness/instructor/model/sandbox-identity';
+} from '../../../../harness/grade/sandbox/memory-used';
+import {isRoot} from '../../../../harness/grade/sandbox/place';
+import {processesBelow} from '../../../../harness/system/processes/process-tree';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Tier} from '../../../../harness/grade/model/sandbox-identity';
 import {casesToTest} from '../../full-size';
 import {skipBecause} from '../../skip';
 import {ShutIn, deathOf, saidBy} from './shut-in';

@@ -1,8 +1,8 @@
 /** Why there is no better sandbox is told from what was seen, with what helps. */
 import {expect} from 'chai';
-import {sandboxLines} from '../../../../harness/instructor/grader/sandbox-tier';
-import {obstacleIn} from '../../../../harness/instructor/grader/sandbox/obstacles';
-import type {Machine, Trouble} from '../../../../harness/instructor/grader/sandbox/obstacles';
+import {sandboxLines} from '../../../../harness/gradebook/grading/sandbox-tier';
+import {obstacleIn} from '../../../../harness/grade/sandbox/obstacles';
+import type {Machine, Trouble} from '../../../../harness/grade/sandbox/obstacles';
 
 /** A machine with these tools and files. */
 function machine(

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {findTool} from '../../../../harness/instructor/grader/sandbox/tools';
+import {findTool} from '../../../../harness/grade/sandbox/tools';
 import {root} from '../../../../harness/host/register.js';
 import {skipBecause} from '../../skip';
 
@@ -12,7 +12,7 @@ function coresOf(place: number): string {
   const {stdout, stderr} = spawnSync(process.execPath, ['-e', `
     require(${JSON.stringify(path.join(root, 'harness/host/register.js'))});
     const {stayOnOneCore} =
-      require(${JSON.stringify(path.join(root, 'harness/instructor/grader/sandbox/one-core.ts'))});
+      require(${JSON.stringify(path.join(root, 'harness/grade/sandbox/one-core.ts'))});
     stayOnOneCore(${place + 100}, true);
     stayOnOneCore(${place}, true);
     process.stdout.write(require('node:child_process')

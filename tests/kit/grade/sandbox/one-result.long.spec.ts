@@ -1,8 +1,8 @@
 /** A sandbox shows in nothing: what a submission comes to is the same with it and without. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
-import {ProcessHost} from '../../../../harness/host/process-host';
+import {samplesFolder} from '../../../../harness/gradebook/grading/make-samples';
+import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';

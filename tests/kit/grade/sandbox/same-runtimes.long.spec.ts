@@ -1,7 +1,7 @@
 /** All that a server may use gives the same values and errors under Deno as on Node.js. */
 import {expect} from 'chai';
 import type {BoxInput} from '../../../../harness/host/box';
-import {findDeno} from '../../../../harness/instructor/grader/sandbox/deno';
+import {findDeno} from '../../../../harness/grade/sandbox/deno';
 import {skipBecause} from '../../skip';
 import {ALLOWED_CODE} from './allowed-code';
 import {ShutIn} from './shut-in';

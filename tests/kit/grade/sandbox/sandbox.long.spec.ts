@@ -6,14 +6,14 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {CHECKER} from '../../../../harness/instructor/grader/sandbox/limits';
-import {makeThreadCheck} from '../../../../harness/instructor/grader/sandbox/process-shortage';
+import {CHECKER} from '../../../../harness/grade/sandbox/limits';
+import {makeThreadCheck} from '../../../../harness/grade/sandbox/process-shortage';
 import {kindsToTest} from '../../full-size';
 import {HANGS_AFTER_MS, eventually} from '../../waiting';
 import {
   LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
 } from './shut-in';
-import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import type {Stage} from '../../../../harness/grade/sandbox/stage';
 
 /** Names of the machine and of the kit's own folders that nothing inside may show. */
 const TELLING = [root, 'flotilla', 'grade', 'submission', 'reference', os.hostname()];

@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {isRoot} from '../../../../harness/instructor/grader/sandbox/place';
-import {openTo} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import {isRoot} from '../../../../harness/grade/sandbox/place';
+import {openTo} from '../../../../harness/grade/sandbox/sandbox';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {skipBecause} from '../../skip';
 

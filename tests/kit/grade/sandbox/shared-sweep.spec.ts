@@ -6,8 +6,8 @@ import path from 'node:path';
 import sinon from 'sinon';
 import {
   claimPlace, isOpenTo, isRoot, sweepPlaces,
-} from '../../../../harness/instructor/grader/sandbox/place';
-import type {Place} from '../../../../harness/instructor/grader/sandbox/place';
+} from '../../../../harness/grade/sandbox/place';
+import type {Place} from '../../../../harness/grade/sandbox/place';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 /** No other test asks for this place. */

@@ -1,8 +1,8 @@
 /** Runs programs in a cgroup with a limit of processes, and prints what the sandbox makes of it. */
 import fs from 'node:fs';
 import path from 'node:path';
-import {SERVERS} from '../../../../harness/instructor/grader/sandbox/limits';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import {SERVERS} from '../../../../harness/grade/sandbox/limits';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 
 /** It exits with 0 only if a process is refused. */
 const FORK_BOMB = `for (let count = 0; count < 100; count++) {

@@ -6,13 +6,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import type {Sandbox, SandboxOptions} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Sandbox, SandboxOptions} from '../../../../harness/grade/sandbox/sandbox';
+import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {HostDied} from '../../../../harness/host/box';
 import type {Effect} from '../../../../harness/host/box';
-import type {ProcessHost} from '../../../../harness/host/process-host';
-import type {Tier} from '../../../../harness/instructor/model/sandbox-identity';
+import type {ProcessHost} from '../../../../harness/host/process/process-host';
+import type {Tier} from '../../../../harness/grade/model/sandbox-identity';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {HANGS_AFTER_MS, eventually} from '../../waiting';
 

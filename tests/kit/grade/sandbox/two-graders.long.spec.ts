@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import sinon from 'sinon';
-import {claimPlace, isRoot} from '../../../../harness/instructor/grader/sandbox/place';
-import type {Place} from '../../../../harness/instructor/grader/sandbox/place';
+import {claimPlace, isRoot} from '../../../../harness/grade/sandbox/place';
+import type {Place} from '../../../../harness/grade/sandbox/place';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {skipBecause} from '../../skip';
 

@@ -27,8 +27,8 @@ const PRETEND = `
   }`;
 
 const SET_UP = `${PRETEND}
-  require('./harness/instructor/grader/cgroup-limits').readCgroupLimits();
-  const {findSandbox} = require('./harness/instructor/grader/sandbox/sandbox');
+  require('./harness/grade/sandbox/cgroup-limits').readCgroupLimits();
+  const {findSandbox} = require('./harness/grade/sandbox/sandbox');
   findSandbox({slot: 150, atMost: 4}).then(async sandbox => {
     require('./harness/system/folder-lock').lockFolder(sandbox.placeFolder)();
     await sandbox.close();
@@ -37,11 +37,11 @@ const SET_UP = `${PRETEND}
 
 /** Runs a program that lives for a second, with a limit that any Node.js exceeds. */
 const GRADER = `${PRETEND}
-  const {CONFINEMENTS} = require('./harness/instructor/grader/sandbox/confinement');
-  const {canSeeMemory} = require('./harness/instructor/grader/sandbox/memory-used');
-  const {startProgram} = require('./harness/instructor/grader/sandbox/start-program');
-  const {killTree} = require('./harness/system/kill-tree');
-  require('./harness/instructor/grader/sandbox/one-core').stayOnOneCore(0);
+  const {CONFINEMENTS} = require('./harness/grade/sandbox/confinement');
+  const {canSeeMemory} = require('./harness/grade/sandbox/memory-used');
+  const {startProgram} = require('./harness/grade/sandbox/start-program');
+  const {killTree} = require('./harness/system/processes/kill-tree');
+  require('./harness/grade/sandbox/one-core').stayOnOneCore(0);
   canSeeMemory();
   const start = () => startProgram(CONFINEMENTS[4], {
     executable: {outside: process.execPath}, arguments: ['-e', 'setTimeout(() => {}, 1000)'],

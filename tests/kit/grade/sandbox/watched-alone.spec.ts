@@ -1,11 +1,11 @@
 /** The memory watch looks for no other processes of a program that cannot start any. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {CONFINEMENTS} from '../../../../harness/instructor/grader/sandbox/confinement';
-import {programForScript} from '../../../../harness/instructor/grader/sandbox/deno';
-import {SERVERS} from '../../../../harness/instructor/grader/sandbox/limits';
-import {memoryWatch} from '../../../../harness/instructor/grader/sandbox/memory-watch';
-import {startProgram} from '../../../../harness/instructor/grader/sandbox/start-program';
+import {CONFINEMENTS} from '../../../../harness/grade/sandbox/confinement';
+import {programForScript} from '../../../../harness/grade/sandbox/deno';
+import {SERVERS} from '../../../../harness/grade/sandbox/limits';
+import {memoryWatch} from '../../../../harness/grade/sandbox/memory-watch';
+import {startProgram} from '../../../../harness/grade/sandbox/start-program';
 
 const SCRIPT = {file: 'guest.js', arguments: [], v8Flags: [], mounts: [], limits: SERVERS};
 const NODE = {outside: process.execPath, inside: process.execPath};

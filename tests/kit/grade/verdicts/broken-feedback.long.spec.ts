@@ -1,9 +1,9 @@
 /** Verdicts stay the same when the code outside their digest is broken. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
-import type {Verdict} from '../../../../harness/instructor/grader/verdicts/store';
+import type {Verdict} from '../../../../harness/grade/verdicts/store';
 import {root} from '../../../../harness/host/register.js';
-import {withoutText} from '../../../../harness/instructor/model/found';
+import {withoutText} from '../../../../harness/grade/model/found';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {bySize} from '../../full-size';
 import {allMutants, layOver} from '../../mutants/lay-over';
@@ -15,7 +15,7 @@ const PRINT_FINDINGS = `
   require('./harness/host/register.js');
   const {toKitPath} = require('./harness/parts/kit-files.ts');
   const counted =
-    new Set(require('./harness/instructor/grader/verdicts/verdict-files.ts').verdictFiles());
+    new Set(require('./harness/grade/verdicts/verdict-files.ts').verdictFiles());
   const fail = () => { throw new Error('broken on purpose'); };
   const load = require.extensions['.ts'];
   let isGrading = false;
@@ -27,12 +27,12 @@ const PRINT_FINDINGS = `
     module.exports = new Proxy({}, {get: () => new Proxy(fail, {get: () => fail})});
   };
 
-  const {safeFeedback} = require('./harness/instructor/grader/engine/failure-feedback.ts');
-  const {ProcessBudget} = require('./harness/instructor/grader/engine/process-budget.ts');
-  const {runTasks} = require('./harness/instructor/grader/engine/run-tasks.ts');
-  const {tasksOf} = require('./harness/instructor/grader/engine/tasks.ts');
-  const {DEFAULT_POLICY} = require('./harness/instructor/model/policy.ts');
-  const {ProcessHost} = require('./harness/host/process-host.ts');
+  const {safeFeedback} = require('./harness/grade/engine/failure-feedback.ts');
+  const {ProcessBudget} = require('./harness/grade/engine/process-budget.ts');
+  const {runTasks} = require('./harness/grade/engine/run-tasks.ts');
+  const {tasksOf} = require('./harness/grade/engine/tasks.ts');
+  const {DEFAULT_POLICY} = require('./harness/grade/model/policy.ts');
+  const {ProcessHost} = require('./harness/host/process/process-host.ts');
   const {findLab} = require('./harness/scenario/labs.ts');
   (async () => {
     const findings = [];

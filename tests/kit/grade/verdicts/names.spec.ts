@@ -2,12 +2,12 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
-import {placeName, verdictName} from '../../../../harness/instructor/grader/verdicts/names';
-import type {Circumstances} from '../../../../harness/instructor/grader/verdicts/names';
-import {reachedFrom} from '../../../../harness/instructor/grader/verdicts/spec-digest';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import {placeName, verdictName} from '../../../../harness/grade/verdicts/names';
+import type {Circumstances} from '../../../../harness/grade/verdicts/names';
+import {reachedFrom} from '../../../../harness/grade/verdicts/spec-digest';
 import {root} from '../../../../harness/host/register.js';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 
 const about: Circumstances = {

@@ -3,18 +3,18 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
-import {gradeClass} from '../../../../harness/instructor/grader/grade-class';
-import type {ClassOptions} from '../../../../harness/instructor/grader/grade-class';
-import {sandboxReport} from '../../../../harness/instructor/grader/sandbox-tier';
-import {WorkerPool} from '../../../../harness/instructor/grader/worker-pool';
-import {submissionsIn} from '../../../../harness/instructor/intake/class-folder';
-import type {Grade, SandboxReport} from '../../../../harness/instructor/model/grade';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {merge} from '../../../../harness/instructor/upkeep/merge';
+import {samplesFolder} from '../../../../harness/gradebook/grading/make-samples';
+import {gradeClass} from '../../../../harness/gradebook/grading/grade-class';
+import type {ClassOptions} from '../../../../harness/gradebook/grading/grade-class';
+import {sandboxReport} from '../../../../harness/gradebook/grading/sandbox-tier';
+import {WorkerPool} from '../../../../harness/gradebook/grading/worker-pool';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import type {Grade, SandboxReport} from '../../../../harness/grade/model/grade';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {merge} from '../../../../harness/gradebook/upkeep/merge';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {useShortGrading} from '../run/short-grading';
+import {useShortGrading} from '../../gradebook/grading/short-grading';
 
 const labs = allLabs().filter(({number}) => [1, 2].includes(number));
 /** Some of each lab. */

@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import type {StudentTestsRun} from '../../../../harness/scenario/student-tests';
-import {FaultWatch} from '../../../../harness/scenario/fault-watch';
+import {FaultWatch} from '../../../../harness/scenario/errors/fault-watch';
 import {CALM} from '../../../../harness/world/network';
 import {World} from '../../../../harness/world/world';
-import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
+import {listUnitExamples} from '../../../../harness/gradebook/similarity/unit-examples';
 import {
   BROKEN, CORRECT, FILE, Submission, resultOf, verdictOf,
 } from '../../grade/own-tests/both-ways';

@@ -27,8 +27,8 @@ const CHECKED_PROJECTS: readonly KitPath[] =
 
 /** These pages have the types of a browser, which no other code may use. */
 const PAGE_PROJECTS: readonly KitPath[] = [
-  'harness/player/page/tsconfig.json', 'harness/site/page/tsconfig.json',
-  'harness/instructor/marking/browser/tsconfig.json',
+  'harness/tutor/player/page/tsconfig.json', 'harness/extras/site/page/tsconfig.json',
+  'harness/gradebook/marking/browser/tsconfig.json',
 ];
 
 /** This has JavaScript for Node.js, and every other script that no project names. */

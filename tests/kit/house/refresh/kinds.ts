@@ -18,9 +18,10 @@ export const KINDS = {
   skeleton: {
     holds: 'the digests that tell the skeleton from a student\'s work',
     files: [
-      'harness/instructor/model/given-files.json', 'harness/site/page/versions/given-texts.ts',
+      'harness/grade/model/given-files.json', 'harness/extras/site/page/versions/given-texts.ts',
     ],
-    specs: ['grade/engine/given-files.spec.ts', 'site/work/given-texts.long.spec.ts'],
+    specs: ['grade/engine/given-files.spec.ts',
+      'extras/site/page/versions/given-texts.long.spec.ts'],
   },
   items: {
     holds: 'docs/items.md, which explains the kinds of items in course status',
@@ -29,7 +30,7 @@ export const KINDS = {
   },
   builds: {
     holds: 'the builds of the reference that the grader recognises in a submission',
-    files: ['harness/instructor/handout/pasted/shipped-builds.json'],
+    files: ['harness/handout/pasted/shipped-builds.json'],
     specs: ['handout/shipped-builds.long.spec.ts'],
   },
   book: {
@@ -40,12 +41,12 @@ export const KINDS = {
   demo: {
     holds: 'the README\'s animation',
     files: ['docs/demo.svg'],
-    specs: ['picture/demo.spec.ts'],
+    specs: ['feedback/picture/demo.spec.ts'],
   },
   lectures: {
     holds: 'the recordings of the lectures',
     files: ['harness/tutor/play/recorded/*.json'],
-    specs: ['play/lectures.long.spec.ts'],
+    specs: ['tutor/play/lectures.long.spec.ts'],
   },
   figures: {
     holds: 'the book\'s figures',
@@ -61,9 +62,10 @@ export const KINDS = {
     holds: 'the stored texts of reports',
     files: ['tests/kit/{report,linearizability}/golden/*'],
     specs: [
-      'report/lab-report.spec.ts', 'report/render-failure.spec.ts', 'report/trace-columns.spec.ts',
-      'report/short-runs.long.spec.ts', 'linearizability/explain.spec.ts',
-      'play/model/demonstrations.long.spec.ts',
+      'feedback/report/lab-report.spec.ts', 'feedback/failure/render-failure.spec.ts',
+      'feedback/failure/trace-columns.spec.ts',
+      'feedback/report/short-runs.long.spec.ts', 'linearizability/explain.spec.ts',
+      'tutor/play/model/demonstrations.long.spec.ts',
     ],
   },
   made: {
@@ -78,8 +80,8 @@ export const KINDS = {
   },
   examples: {
     holds: 'the runs of mutants that graded pages show',
-    files: ['harness/instructor/reports/example-runs/*.json.br'],
-    specs: ['grade/reports/example-runs.long.spec.ts'],
+    files: ['harness/gradebook/reports/example-runs/*.json.br'],
+    specs: ['gradebook/reports/example-runs.long.spec.ts'],
   },
 } as const satisfies Readonly<Record<string, Kind>>;
 

@@ -76,7 +76,7 @@ describe('npm run refresh', () => {
   });
 
   it('fails if the grader misses a build that is already recorded', () => {
-    kit.replace('harness/instructor/handout/pasted/find-pasted.ts', 'MATCHES_MIN = ', '$&1e9 + ');
+    kit.replace('harness/handout/pasted/find-pasted.ts', 'MATCHES_MIN = ', '$&1e9 + ');
     refresh('builds');
     const {status, stdout} = refresh('builds');
     expect(status).to.equal(1);

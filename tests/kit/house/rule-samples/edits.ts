@@ -4,7 +4,7 @@
  * Each is one edit of the reference. It runs on one scenario and one seed, so it costs little.
  * Read next: stories.ts; ../../mutants/mutants.long.spec.ts, which runs them.
  */
-import type {KitRuleId} from '../../../../harness/rules/table';
+import type {KitRuleId} from '../../../../harness/scenario/rules/table';
 import {warmUp} from '../../../../harness/scenario/labs';
 import type {Edit} from '../../mutants/mutant';
 

@@ -2,15 +2,15 @@
  * Histories that give docs/rules.md a sample of the checks that no mutant reaches.
  *
  * In the mutants' runs, other rules break first.
- * Read next: ../../checks/history.ts.
+ * Read next: ../../protocols/raft/checks/history.ts.
  */
 import {followerLog} from '../../../../harness/protocols/raft/checks/follower-log';
 import {Handling} from '../../../../harness/protocols/raft/checks/handling';
 import {stateMachineSafety} from '../../../../harness/protocols/raft/checks/state-machine-safety';
-import type {KitRuleId} from '../../../../harness/rules/table';
-import {history, historyFor} from '../../checks/all-checks';
-import {apply, changed, entriesOf, send, suffix} from '../../checks/effects';
-import {led, restore} from '../../checks/snapshot-history';
+import type {KitRuleId} from '../../../../harness/scenario/rules/table';
+import {history, historyFor} from '../../protocols/raft/checks/all-checks';
+import {apply, changed, entriesOf, send, suffix} from '../../protocols/raft/checks/effects';
+import {led, restore} from '../../protocols/raft/checks/snapshot-history';
 
 /** Each story ends by throwing the failure of its rule. */
 export const SAMPLE_STORIES: Readonly<Partial<Record<KitRuleId, () => void>>> = {

@@ -7,7 +7,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {Watchdog} from '../../../../harness/host/watchdog';
+import {Watchdog} from '../../../../harness/host/limits/watchdog';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {findNamed} from '../../../../harness/scenario/labs';
 import {protectedBy} from '../../../../harness/scenario/protection';

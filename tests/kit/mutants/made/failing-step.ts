@@ -3,10 +3,10 @@
  *
  * Read next: named-first.ts.
  */
-import {labOf} from '../../../../harness/diagnosis/ranking/earlier-labs';
-import {readUnit} from '../../../../harness/progress/read-unit';
-import {findStepNumber} from '../../../../harness/progress/units';
-import {fullTitleOf} from '../../../../harness/report/scenario-list';
+import {labOf} from '../../../../harness/feedback/diagnosis/ranking/earlier-labs';
+import {readUnit} from '../../../../harness/feedback/progress/read-unit';
+import {findStepNumber} from '../../../../harness/feedback/progress/units';
+import {fullTitleOf} from '../../../../harness/feedback/report/scenario-list';
 import type {Judged} from '../../../../harness/scenario/diagnosis';
 
 /** Returns the tests of the page's first step that fails. @throws Error if no step does. */

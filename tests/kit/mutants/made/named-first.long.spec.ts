@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {expect} from 'chai';
 import {root} from '../../../../harness/host/register.js';
-import {Watchdog} from '../../../../harness/host/watchdog';
+import {Watchdog} from '../../../../harness/host/limits/watchdog';
 import {bySize, itAtFullSize, kindsToTest} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
 import type {CaseResult} from '../baselines/baseline';

@@ -6,10 +6,10 @@
 /* eslint-disable flotilla/no-race -- This tool measures what tests cost. */
 import {Worker} from 'node:worker_threads';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {Watchdog} from '../../../../harness/host/watchdog';
+import {Watchdog} from '../../../../harness/host/limits/watchdog';
 import {findNamed} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
-import {RepeatedLoop} from '../../../../harness/scenario/repeated-loop';
+import {RepeatedLoop} from '../../../../harness/scenario/errors/repeated-loop';
 import {resultOf, resultOfRun} from '../../../../harness/scenario/results';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';

@@ -1,7 +1,7 @@
 /**
  * Floods and loops that a direct test must stop by counting, with the words of its failure.
  *
- * Read next: direct-mistakes.ts; tests/kit/progress/direct-counts.long.spec.ts.
+ * Read next: direct-mistakes.ts; tests/kit/feedback/progress/direct-counts.long.spec.ts.
  */
 import type {Edit} from '../edited-text';
 import type {DirectMistake} from './direct-mistakes';

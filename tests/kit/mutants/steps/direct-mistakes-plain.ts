@@ -1,7 +1,7 @@
 /**
  * Mistakes in code that many tests rely on. The plain test of that code must be the first problem.
  *
- * Read next: direct-mistakes.ts; tests/kit/progress/plain-test-first.long.spec.ts.
+ * Read next: direct-mistakes.ts; tests/kit/feedback/progress/plain-test-first.long.spec.ts.
  */
 import type {Edit} from '../edited-text';
 import type {DirectMistake} from './direct-mistakes';

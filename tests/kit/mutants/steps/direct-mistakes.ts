@@ -4,7 +4,7 @@
  * Most of them break a rule of an earlier step on a branch that a later step adds. They are not
  * among the mutants, because those must lose points, and some of these keep them all.
  * Those that harm data must meet the safety cap, which `mutants --points` checks.
- * Read next: tests/kit/progress/direct-mistakes.long.spec.ts.
+ * Read next: tests/kit/feedback/progress/direct-mistakes.long.spec.ts.
  */
 import type {Protection} from '../../../../harness/world/lab-failure';
 import type {Edit} from '../edited-text';

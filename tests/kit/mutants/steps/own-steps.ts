@@ -8,8 +8,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {unitsOf} from '../../../../harness/progress/units';
-import type {Unit} from '../../../../harness/progress/units';
+import {unitsOf} from '../../../../harness/feedback/progress/units';
+import type {Unit} from '../../../../harness/feedback/progress/units';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {functionNodes} from '../made/made-mutants';
 

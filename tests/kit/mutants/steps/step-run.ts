@@ -5,8 +5,8 @@
  */
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {testsOfStep} from '../../../../harness/progress/units';
-import {fullTitleOf} from '../../../../harness/report/scenario-list';
+import {testsOfStep} from '../../../../harness/feedback/progress/units';
+import {fullTitleOf} from '../../../../harness/feedback/report/scenario-list';
 import {registry} from '../../../../harness/scenario/registry';
 import type {MadeMutant} from '../made/made-mutants';
 import {runAgainst} from '../made/made-run';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {testsOfStep, unitsOf} from '../../../../harness/progress/units';
+import {testsOfStep, unitsOf} from '../../../../harness/feedback/progress/units';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 

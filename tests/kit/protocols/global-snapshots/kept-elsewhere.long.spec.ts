@@ -1,7 +1,7 @@
 /** A search of all schedules ends, too, if servers keep what they know outside of their state. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {exploreLab} from '../../../../harness/scenario/explored-lab';
+import {exploreLab} from '../../../../harness/scenario/reruns/explored-lab';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {layOver} from '../../mutants/lay-over';

@@ -13,8 +13,8 @@ import {notation} from '../../../../harness/protocols/members/notation';
 import {CallAnswers} from '../../../../harness/protocols/raft/cluster/call-answers';
 import {RaftWatch} from '../../../../harness/protocols/raft/cluster/raft-watch';
 import type {Command} from '../../../../harness/raft/messages';
-import {changed, suffix} from '../../checks/effects';
-import {failureOf} from '../../checks/expect-failure';
+import {changed, suffix} from '../raft/checks/effects';
+import {failureOf} from '../raft/checks/expect-failure';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const VOTERS = SERVERS.slice(0, 3);

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {isLeftOutWithSnapshots} from '../../../../harness/instructor/handout/snapshot-tests';
+import {isLeftOutWithSnapshots} from '../../../../harness/handout/snapshot-tests';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';

@@ -5,17 +5,17 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {drawGrid} from '../../../../harness/picture/grid';
-import {logLegend} from '../../../../harness/picture/panels';
-import {cursorAtTime} from '../../../../harness/picture/timeline';
-import type {Timeline} from '../../../../harness/picture/timeline';
-import {TimelineRecorder} from '../../../../harness/picture/timeline-recorder';
+import {drawGrid} from '../../../../harness/feedback/picture/grid';
+import {logLegend} from '../../../../harness/feedback/picture/panels';
+import {cursorAtTime} from '../../../../harness/feedback/picture/timeline';
+import type {Timeline} from '../../../../harness/feedback/picture/timeline';
+import {TimelineRecorder} from '../../../../harness/feedback/picture/timeline-recorder';
 import {readStory} from '../../../../harness/protocols';
-import {StepDescriber} from '../../../../harness/report/describe-step';
+import {StepDescriber} from '../../../../harness/feedback/failure/describe-step';
 import {scenarioOf} from '../../../../harness/scenario/played-story';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
-import {writeStory} from '../../../../harness/stories/story';
+import {writeStory} from '../../../../harness/scenario/stories/story';
 import {Game} from '../../../../harness/tutor/play/game';
 import {whatToPlay} from '../../../../harness/tutor/play/what-to-play';
 import type {Trace} from '../../../../harness/world/trace';

@@ -4,7 +4,7 @@
  * Read next: ../../../../harness/protocols/members/advice.ts.
  */
 import {expect} from 'chai';
-import {stepsThatMatter} from '../../../../harness/report/causal-steps';
+import {stepsThatMatter} from '../../../../harness/feedback/failure/causal-steps';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
 import {
   beginChange, beginTransfer, expectLeadingFor, insistOn,

@@ -2,11 +2,11 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import sinon from 'sinon';
-import {splitCommand} from '../../../../harness/programs/command-line';
-import {patienceFor} from '../../../../harness/programs/home-host';
-import {LinePipe} from '../../../../harness/programs/line-pipe';
-import type {Patience} from '../../../../harness/programs/line-pipe';
-import {readObject} from '../../../../harness/programs/wire';
+import {splitCommand} from '../../../../harness/scenario/programs/command-line';
+import {patienceFor} from '../../../../harness/scenario/programs/home-host';
+import {LinePipe} from '../../../../harness/scenario/programs/line-pipe';
+import type {Patience} from '../../../../harness/scenario/programs/line-pipe';
+import {readObject} from '../../../../harness/scenario/programs/wire';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
 import {eventually} from '../../waiting';

@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {choose} from '../../../../harness/instructor/handout/choice';
-import {copyFiles} from '../../../../harness/instructor/handout/copy-files';
-import type {CopyFiles} from '../../../../harness/instructor/handout/copy-files';
-import {leaksIn} from '../../../../harness/instructor/handout/leaks';
+import {choose} from '../../../../harness/handout/choice';
+import {copyFiles} from '../../../../harness/handout/copy-files';
+import type {CopyFiles} from '../../../../harness/handout/copy-files';
+import {leaksIn} from '../../../../harness/handout/leaks';
 import {root} from '../../../../harness/host/register.js';
 
 const STARTERS = 'labs/12-own-raft/starters';
@@ -24,8 +24,8 @@ describe('a copy with lab 12', () => {
 
   it('has no Python, Go or Java but the starters, and the builder for the Go labs', () => {
     expect([...copy.keys()]).to.include.members(
-      ['go.mod', 'sim/lock.go'].map(file => `harness/go-labs/go/${file}`));
-    const others = [...copy.keys()].filter(file => !file.startsWith('harness/go-labs/'));
+      ['go.mod', 'sim/lock.go'].map(file => `harness/extras/go-labs/go/${file}`));
+    const others = [...copy.keys()].filter(file => !file.startsWith('harness/extras/go-labs/'));
     expect(others.filter(file => /\.(py|go|java)$/.test(file))).to.have.members([
       'go/flotilla.go', 'go/raft.go', 'python/flotilla.py', 'python/raft.py',
       'java/Flotilla.java', 'java/Raft.java',
@@ -35,8 +35,8 @@ describe('a copy with lab 12', () => {
   it('has the real cluster, and none of the kit\'s Raft', () => {
     const files = [...copy.keys()];
     const ofCluster = ['map-servers/own-process.ts', 'check/cluster-check.ts'];
-    expect(files).to.include.members(ofCluster.map(file => `harness/runtime/${file}`));
-    const ofRaft = /^harness\/(raft\/given\/server|guests\/(server|model)|runtime\/server-process)/;
+    expect(files).to.include.members(ofCluster.map(file => `harness/extras/real-cluster/${file}`));
+    const ofRaft = /\/(raft\/given\/server|guests\/(server|model)|real-cluster\/server-process)/;
     expect(files.filter(file => ofRaft.test(file))).to.deep.equal([]);
   });
 

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
-import {checkGreeting} from '../../../../harness/programs/wire';
+import {checkGreeting} from '../../../../harness/scenario/programs/wire';
 import {asksBeyondRaft, breaksRaft} from '../../../../harness/protocols/own-raft/guarantees';
 import {isRandom} from '../../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';

@@ -5,22 +5,22 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
-import {courseFrom} from '../../../../harness/instructor/points/course-labs';
-import {unfinishedLines} from '../../../../harness/instructor/reports/remarks';
-import {tryLanguages} from '../../../../harness/instructor/grader/sandbox/language-trial';
-import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
-import {ProgramStage} from '../../../../harness/instructor/grader/sandbox/program-stage';
-import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {changesOfLab} from '../../../../harness/instructor/handout/release-changes';
+import {courseFrom} from '../../../../harness/gradebook/points/course-labs';
+import {unfinishedLines} from '../../../../harness/gradebook/reports/remarks';
+import {tryLanguages} from '../../../../harness/grade/sandbox/language-trial';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import {ProgramStage} from '../../../../harness/grade/sandbox/program-stage';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {changesOfLab} from '../../../../harness/handout/release-changes';
 import {root} from '../../../../harness/host/register.js';
-import {DEFAULT_POLICY} from '../../../../harness/instructor/model/policy';
-import {GO_LABS} from '../../../../harness/programs/languages';
-import type {Language, Languages} from '../../../../harness/programs/languages';
+import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
+import {GO_LABS} from '../../../../harness/scenario/programs/languages';
+import type {Language, Languages} from '../../../../harness/scenario/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
-import {grade} from '../../grade/reports/formats/example-grades';
+import {grade} from '../../gradebook/reports/formats/example-grades';
 import {installedLanguage} from './installed-languages';
 
 const HELLO = 'echo \'{"protocol":1}\'; cat > /dev/null';
@@ -209,7 +209,7 @@ describe('the grader\'s machine for lab 12', () => {
       write(`node/bin/${tool}`, '#!/bin/sh\necho "$@"\n');
     }
     fs.symlinkSync(process.execPath, at('node/bin/node'));
-    const script = path.join(root, 'harness/instructor/reports/formats/gradescope/setup.sh');
+    const script = path.join(root, 'harness/gradebook/reports/formats/gradescope/setup.sh');
     const env = {
       PATH: `${at('node/bin')}:/usr/bin:/bin`, TMPDIR: os.tmpdir(),
       AUTOGRADER_ROOT: folder, FLOTILLA_NODE_HOME: at('node'),

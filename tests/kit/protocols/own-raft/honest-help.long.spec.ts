@@ -5,7 +5,7 @@ import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {stepsThatMatter} from '../../../../harness/report/causal-steps';
+import {stepsThatMatter} from '../../../../harness/feedback/failure/causal-steps';
 import {resultOf} from '../../../../harness/scenario/results';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, flotilla, program} from '../../cli/run-flotilla';

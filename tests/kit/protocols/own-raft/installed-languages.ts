@@ -3,16 +3,16 @@
  *
  * The sandbox ignores the PATH, and sees only the system's folders. So a test names any other
  * installation in its policy, as an instructor does.
- * Read next: harness/instructor/grader/sandbox/toolchain.ts; docs/policy.md, "Languages of lab 12".
+ * Read next: harness/grade/sandbox/toolchain.ts; docs/policy.md, "Languages of lab 12".
  */
 import {spawnSync} from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import {claimPlace, isOpenTo, isRoot} from '../../../../harness/instructor/grader/sandbox/place';
-import {sharedFolder} from '../../../../harness/instructor/grader/sandbox/shared-folder';
-import {toolchainOf} from '../../../../harness/instructor/grader/sandbox/toolchain';
-import type {Language} from '../../../../harness/programs/languages';
+import {claimPlace, isOpenTo, isRoot} from '../../../../harness/grade/sandbox/place';
+import {sharedFolder} from '../../../../harness/grade/sandbox/shared-folder';
+import {toolchainOf} from '../../../../harness/grade/sandbox/toolchain';
+import type {Language} from '../../../../harness/scenario/programs/languages';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {skipBecause} from '../../skip';
 

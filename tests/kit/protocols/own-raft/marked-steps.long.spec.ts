@@ -5,9 +5,9 @@ import {logsFitApplies} from '../../../../harness/protocols/own-raft/entry-histo
 import {readHandledInputs} from '../../../../harness/protocols/own-raft/handled-inputs';
 import {findLogBreaches} from '../../../../harness/protocols/own-raft/log-breaches';
 import {findUnsafeVotes} from '../../../../harness/protocols/own-raft/vote-breaches';
-import {stepsThatMatter} from '../../../../harness/report/causal-steps';
-import {findProblems} from '../../../../harness/report/problems';
-import {withNeededInputs} from '../../../../harness/runner/needed-inputs';
+import {stepsThatMatter} from '../../../../harness/feedback/failure/causal-steps';
+import {findProblems} from '../../../../harness/feedback/report/problems';
+import {withNeededInputs} from '../../../../harness/runner/experiments/needed-inputs';
 import type {ScenarioResult} from '../../../../harness/scenario/outcome';
 import {resultOf} from '../../../../harness/scenario/results';
 import {runSeed} from '../../../../harness/scenario/run';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {EFFECT_TYPES} from '../../../../harness/programs/wire';
+import {EFFECT_TYPES} from '../../../../harness/scenario/programs/wire';
 import {expectSameDialogue} from '../../compatibility/manual/json-examples';
 
 const INPUT_TYPES = ['hello', 'boot', 'receive', 'timer', 'start', 'snapshot', 'end'];

@@ -6,10 +6,10 @@
 import {spawnSync} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {HomeHost} from '../../../../harness/programs/home-host';
-import {withProgram} from '../../../../harness/programs/home-program';
-import {checkJdk} from '../../../../harness/programs/java-tools';
-import type {Patience} from '../../../../harness/programs/line-pipe';
+import {HomeHost} from '../../../../harness/scenario/programs/home-host';
+import {withProgram} from '../../../../harness/scenario/programs/home-program';
+import {checkJdk} from '../../../../harness/scenario/programs/java-tools';
+import type {Patience} from '../../../../harness/scenario/programs/line-pipe';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {findLab} from '../../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../../harness/scenario/outcome';

@@ -4,9 +4,9 @@
  * Read next: harness/protocols/paxos/searched-paxos.ts.
  */
 import {expect} from 'chai';
-import {endInWords} from '../../../../harness/report/explore-words';
+import {endInWords} from '../../../../harness/feedback/report/explore-words';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {LabSearch} from '../../../../harness/scenario/explored-lab';
+import {LabSearch} from '../../../../harness/scenario/reruns/explored-lab';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {findSubject} from '../../../../harness/scenario/subject';

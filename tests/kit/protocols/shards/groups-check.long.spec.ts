@@ -6,8 +6,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import {copyOf, edit, flotilla} from '../../cli/run-flotilla';
 import {kindsToTest} from '../../full-size';
-import {FEW_SERVERS} from '../../runtime/cluster-sizes';
-import {checkReference} from '../../runtime/short-check';
+import {FEW_SERVERS} from '../../extras/real-cluster/cluster-sizes';
+import {checkReference} from '../../extras/real-cluster/short-check';
 
 describe('cluster --check --groups', () => {
   const check = (subject: string): ReturnType<typeof flotilla> =>

@@ -5,9 +5,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {Cluster as RedisCluster} from 'ioredis';
-import {RedisConnection} from '../../../../harness/runtime/redis/redis-connection';
-import {shardOfKey, SHARDS} from '../../../../harness/runtime/shards/slots';
-import {FEW_SERVERS} from '../../runtime/cluster-sizes';
+import {RedisConnection} from '../../../../harness/extras/real-cluster/redis/redis-connection';
+import {shardOfKey, SHARDS} from '../../../../harness/extras/real-cluster/shards/slots';
+import {FEW_SERVERS} from '../../extras/real-cluster/cluster-sizes';
 import {eventually, within} from '../../waiting';
 import {RealGroups} from './real-groups';
 

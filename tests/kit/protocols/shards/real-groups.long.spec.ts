@@ -1,11 +1,11 @@
 /** Groups of real servers, whose shards move while clients use them and servers are killed -9. */
 import {expect} from 'chai';
-import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
-import {Moves} from '../../../../harness/runtime/shards/check/moves';
-import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
+import {contradictionIn} from '../../../../harness/extras/real-cluster/check/contradiction';
+import {Moves} from '../../../../harness/extras/real-cluster/shards/check/moves';
+import {ShardsLoad} from '../../../../harness/extras/real-cluster/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
 import {bySize, casesToTest} from '../../full-size';
-import {FEW_SERVERS} from '../../runtime/cluster-sizes';
+import {FEW_SERVERS} from '../../extras/real-cluster/cluster-sizes';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;

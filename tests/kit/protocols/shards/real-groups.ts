@@ -4,14 +4,16 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {ClusterEvent} from '../../../../harness/runtime/cluster';
-import {freePorts} from '../../../../harness/runtime/free-ports';
-import {ClusterOfGroups} from '../../../../harness/runtime/shards/cluster-of-groups';
-import type {GroupsOptions} from '../../../../harness/runtime/shards/cluster-of-groups';
-import {MoverRun} from '../../../../harness/runtime/shards/mover-run';
-import type {MoverOptions, MoverResult} from '../../../../harness/runtime/shards/mover-run';
-import {groupsAt} from '../../../../harness/runtime/shards/running-groups';
-import type {RunningGroups} from '../../../../harness/runtime/shards/running-groups';
+import type {ClusterEvent} from '../../../../harness/extras/real-cluster/cluster';
+import {freePorts} from '../../../../harness/extras/real-cluster/free-ports';
+import {ClusterOfGroups} from '../../../../harness/extras/real-cluster/shards/cluster-of-groups';
+import type {GroupsOptions} from '../../../../harness/extras/real-cluster/shards/cluster-of-groups';
+import {MoverRun} from '../../../../harness/extras/real-cluster/shards/mover-run';
+import type {
+  MoverOptions, MoverResult,
+} from '../../../../harness/extras/real-cluster/shards/mover-run';
+import {groupsAt} from '../../../../harness/extras/real-cluster/shards/running-groups';
+import type {RunningGroups} from '../../../../harness/extras/real-cluster/shards/running-groups';
 import {eventually} from '../../waiting';
 
 export class RealGroups {

@@ -7,7 +7,7 @@ import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {freePorts} from '../../../../harness/runtime/free-ports';
+import {freePorts} from '../../../../harness/extras/real-cluster/free-ports';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
 import {eventually} from '../../waiting';

@@ -1,0 +1,82 @@
+/**
+ * Lists the uploads whose students are only a guess, or in dispute between two clones.
+ *
+ * Promises: even an exact full name withholds its lab, because the class list may lack a namesake.
+ * Read next: points/unsure-matches.ts; course-notes.ts.
+ */
+import type {TeamPart} from '../../people/declared-teams';
+import {listOwnerOptions} from '../../people/moodle-download';
+import {naming} from '../../people/name-list';
+import {studentLabel} from '../../people/student-label';
+import type {ClassGrades} from '../../points/class-grades';
+import {canConfirm, findOpen} from '../../points/confirmations';
+import {
+  describeFormerDoubt, isMatched, listOwnerItems, listStandingParts, listUnsureMatches,
+} from '../../points/unsure-matches';
+import type {MatchKind} from '../../points/unsure-matches';
+import type {Item} from '../../reports/items/item';
+import {
+  confirmableItem, describeHandIn, describeOwners, listingItem, withCause,
+} from '../../reports/items/make';
+
+const OPENINGS: Readonly<Record<MatchKind, string>> = {
+  'by name alone': 'Matched by name alone',
+  'by another lab': 'The same students as under these names in another lab',
+};
+
+/** A name alone is only a suggestion, so the instructor gets to see each match. */
+export function notesOnSuggestions(
+  grades: ClassGrades, names: ReadonlySet<string>,
+): readonly string[] {
+  const newest = new Map(grades.people.parts.map(part => [part.handIn.submission, part]));
+  const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
+  const carriedOver = graded.filter(part => isMatched('by another lab', part));
+  const matches = graded.filter(part => isMatched('by name alone', part))
+    .map(part => `  ${part.handIn.submission}: ${listOwners(part)}`);
+  return [
+    ...naming(withRemedy('by another lab', grades), carriedOver.map(one => one.handIn.submission)),
+    ...matches.length === 0 ? [] : [`${withRemedy('by name alone', grades)}:`, ...matches],
+  ];
+}
+
+export function findMatchItems(grades: ClassGrades): readonly Item[] {
+  return [...findUnsureMatches(grades), ...findDisputedOwners(grades)];
+}
+
+function findUnsureMatches(grades: ClassGrades): readonly Item[] {
+  const {people} = grades;
+  return listUnsureMatches(people).flatMap(matches => {
+    const {how, parts, doubt} = matches;
+    const subjects = parts.flatMap(part => {
+      const {submission} = part.handIn;
+      const shown = how === 'by name alone' ? `${submission} as ${listOwners(part)}` : submission;
+      return describeOwners(part.handIn, grades)
+        .map(owner => ({...owner, shown, detail: `handed in as "${submission}"`}));
+    });
+    const items =
+      withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
+    if (!canConfirm(grades)) return items;
+    const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
+    return confirmableItem(items[0]!,
+      open && {code: open.code, confirms: listOwnerItems(matches, people)});
+  });
+}
+
+function findDisputedOwners(grades: ClassGrades): readonly Item[] {
+  const subjects = listStandingParts(grades.people)
+    .filter(({sighting}) => sighting.confirmed === 'disputed')
+    .map(({handIn}) => ({...describeHandIn(handIn, grades), name: handIn.submission}));
+  const what = 'Two clones have confirmed different students for these submissions, so they ' +
+    'count for nobody yet';
+  return listingItem(what, subjects, 'guessed-owner',
+    'Take the wrong confirmation back with course undo NUMBER (course history lists the numbers)');
+}
+
+function listOwners({owners}: TeamPart): string {
+  return owners.map(owner => studentLabel(owner, [])).join(', ');
+}
+
+function withRemedy(how: MatchKind, grades: ClassGrades): string {
+  const options = listOwnerOptions(grades);
+  return `${OPENINGS[how]} (to name the students yourself, grade again with ${options})`;
+}

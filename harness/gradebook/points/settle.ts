@@ -1,0 +1,261 @@
+/**
+ * Turns a student's test results into points. It applies each lab's worth, chooses the hand-in that
+ * counts, charges for late days and type errors, and adds the instructor's points by hand.
+ *
+ * Promises: a pure function of what was found, when it was handed in, and the policy. Nothing that
+ * is settled is kept, so a policy may change at any time without a regrade.
+ * Read next: settle-lab.ts, time/late-days.ts; grade/model/score-sheet.ts, which adds it all up.
+ */
+import {definedFields} from '../../host/json';
+import type {FileTimesTest} from './time/file-times';
+import type {Adjustment} from '../journal/acts';
+import {ownDueDates, withDueDates} from './time/due-dates';
+import type {DueFor} from './time/due-dates';
+import type {AnswersByKind} from './extra-results';
+import {inOrderOfTime} from '../journal/hand-in-order';
+import type {HandedIn} from '../journal/hand-in-order';
+import {withMoment} from '../journal/hand-in-times';
+import {EXTRAS, gradedExtras} from '../../grade/model/extras';
+import type {ExtraGrades, ExtraKind} from '../../grade/model/extras';
+import type {LabFound} from '../../grade/model/found';
+import {roundPoints, sumOf} from '../../grade/model/grade';
+import type {Grade, LabGrade, OwnDueDate} from '../../grade/model/grade';
+import type {LabAccount} from '../../grade/model/lab-account';
+import type {Policy, StudentPolicy} from '../../grade/model/policy';
+import {scoreSheet} from '../../grade/model/score-sheet';
+import {LAB_RULES, applyLabRules} from './lab-rules';
+import type {LabRule} from './lab-rules';
+import {countLateDays} from './time/late-days';
+import type {LateDays} from './time/late-days';
+import {listAttempts} from './list-attempts';
+import {joinRepeatedHandIns} from './repeated-hand-ins';
+import {sharedLabGrade} from './settled-labs';
+import {
+  chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors, typePenaltyFor,
+} from './type-penalty';
+import type {ChargedChoice} from './type-penalty';
+import {awaitsTime, judgeUndated, withoutUndatedCopies} from './time/undated-work';
+
+/** One hand-in of a lab, with its test results. */
+export interface LabHandIn extends Omit<HandedIn, 'grade'> {
+  readonly found: LabFound;
+  readonly grading?: Pick<Grade, 'files'>;
+}
+
+export interface Unsettled extends DueFor {
+  /** The labs are in order, and each has its hand-ins, the newest last. */
+  readonly labs: readonly (readonly LabHandIn[])[];
+  /** These count, unless errors cost points and the hand-ins have their own. */
+  readonly typeErrors: readonly string[];
+  readonly isCourse?: boolean;
+  /** True for a sender whose other work is unknown. She lacks no exam, and has no days left. */
+  readonly hasNoTerm?: boolean;
+  /** The dates of files count in no lab without it. */
+  readonly acceptsFileTimes?: FileTimesTest;
+  /** The student's lines in the lists of an exam and a hunt. */
+  readonly answers?: AnswersByKind;
+  /** Points by hand, the oldest first. */
+  readonly adjustments?: readonly Adjustment[];
+  /** The default is the kit's own. */
+  readonly labRules?: readonly LabRule[];
+}
+
+export type Settled = Pick<Grade,
+  'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
+  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments' |
+  'typeErrors' | 'awaitingTime'>;
+
+/** A grade, with the steps that led to it. */
+interface Settlement {
+  readonly settled: Settled;
+  readonly charged: ChargedChoice;
+  readonly excusedDays: number;
+  /** The hand-ins of each lab that is not excused, and those among which one is chosen. */
+  readonly timed: readonly (readonly HandedIn[])[];
+  readonly candidates: readonly (readonly HandedIn[])[];
+}
+
+export function settle(unsettled: Unsettled, policy: Policy): Settled {
+  return settleInSteps(unsettled, policy).settled;
+}
+
+/** @param withdrawnByLab has every lab that needs an account, in order. */
+export function settleWithAccounts(
+  unsettled: Unsettled, policy: Policy, withdrawnByLab: ReadonlyMap<number, readonly LabHandIn[]>,
+): Settled & {readonly accounts: readonly LabAccount[]} {
+  const {settled, charged, excusedDays, timed, candidates} = settleInSteps(unsettled, policy);
+  const own = ownDueDates(unsettled, policy, [...withdrawnByLab.keys()]);
+  const dates = {policy, own};
+  const labs = [...withdrawnByLab].map(([lab, withdrawn]) => {
+    const isOfLab = ([first]: readonly HandedIn[]): boolean => first?.grade.lab === lab;
+    const all = unsettled.labs.find(([first]) => first?.found.lab === lab) ?? [];
+    return {
+      lab,
+      standing: timed.find(isOfLab) ?? withTimes(all, unsettled, dates),
+      withdrawn: withTimes(withdrawn, unsettled, dates),
+      candidates: candidates.find(isOfLab) ?? [],
+    };
+  });
+  const accounts = listAttempts(labs, {policy: withDueDates(policy, own), charged, excusedDays})
+    .map(account => ({...account, because: own.find(({lab}) => lab === account.lab)?.because}));
+  return {...settled, accounts};
+}
+
+/** Gives each hand-in of a lab its points and its moment, and sorts them. */
+function withTimes(
+  handIns: readonly LabHandIn[], unsettled: Unsettled,
+  dates: {readonly policy: Policy; readonly own: readonly OwnDueDate[]},
+): readonly HandedIn[] {
+  const {acceptsFileTimes = () => false} = unsettled;
+  const ownPolicy = withDueDates(dates.policy, dates.own);
+  const timed = handIns.map(({found, ...when}) => {
+    const grade = sharedLabGrade(found, dates.policy, when.grading?.files);
+    const handIn = {...withMoment(when, found.lab, dates), grade};
+    return judgeUndated(handIn, ownPolicy, acceptsFileTimes);
+  });
+  return inOrderOfTime(timed, unsettled,
+    ({typeErrors = []}) => typePenaltyFor(typeErrors, ownPolicy));
+}
+
+function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
+  const {entries, sectionsFor, labs, answers = {}, hasNoTerm = false} = unsettled;
+  const {excused = [], excusedDays = 0, override, held} = joinSettings(entries);
+  const own = ownDueDates({entries, sectionsFor}, policy,
+    labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
+  const ownPolicy = withDueDates(policy, own);
+  const timed = labs
+    .filter(([first]) => first !== undefined && !excused.includes(first.found.lab))
+    .map(handIns => withTimes(handIns, unsettled, {policy, own}));
+  const usable = timed.map(withoutUndatedCopies);
+  const awaitingTime =
+    usable.filter(handIns => awaitsTime(handIns, ownPolicy)).map(([first]) => first!.grade.lab);
+  const graded = usable.map(handIns => joinRepeatedHandIns(handIns, ownPolicy));
+  const extras = {
+    ...settleExtras(answers, policy, {hasNoTerm}),
+    ...settleByHand(unsettled.adjustments ?? [], excused, policy),
+  };
+  const {adjustments = []} = extras;
+  const {labRules = LAB_RULES} = unsettled;
+  const adjusted = graded.map(handIns => withAdjustment(handIns.map(handIn =>
+    ({...handIn, grade: applyLabRules(handIn, ownPolicy, labRules)})), adjustments));
+  const charged = chooseHandIns(adjusted, ownPolicy,
+    {excusedDays, adjustments, typeErrors: unsettled.typeErrors});
+  const {choice: {counted, late, ...timeLeft}, typeErrors, typePenalty} = charged;
+  const settled = counted.map(one => withHistory(one, adjusted));
+  const parts = [...settled, ...gradedExtras(extras)];
+  const {earned: points, total} = scoreSheet(
+    {labs: settled, late, ...extras, typeErrors, typePenalty, ...definedFields({override})});
+  const grade = {
+    labs: settled, ...excused.length === 0 ? {} : {excused},
+    points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
+    ...extras, typeErrors, typePenalty, late,
+    ...hasNoTerm ? {} : timeLeft, ...awaitingTime.length > 0 && {awaitingTime},
+    ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
+    total,
+  };
+  return {settled: grade, charged, excusedDays, timed, candidates: adjusted};
+}
+
+type LabAdjustments = NonNullable<Grade['adjustments']>;
+
+interface ChoiceTerms extends Pick<Unsettled, 'typeErrors'> {
+  readonly excusedDays: number;
+  readonly adjustments: LabAdjustments;
+}
+
+function chooseHandIns(
+  labs: readonly (readonly HandedIn[])[], policy: Policy,
+  {excusedDays, adjustments, typeErrors}: ChoiceTerms,
+): ChargedChoice {
+  const choose = (allowed: typeof labs, earning?: HandedIn): LateDays =>
+    countLateDays(allowed, policy, excusedDays, earning);
+  if (labs.length === 0) return {choice: choose(labs), typeErrors, typePenalty: 0};
+  // Without dates, only the order of the runs says whose errors are the newest.
+  if (!chargesTypeErrors(policy) || labs.flat().every(({dated}) => dated === undefined)) {
+    return chargeTypeErrors(choose(labs), typeErrors, policy);
+  }
+  const pointsAfter = ({counted, late}: LateDays): number => {
+    const grades = counted.map(({grade}) => grade);
+    return scoreSheet({labs: grades, late, adjustments, typeErrors: [], typePenalty: 0}).total;
+  };
+  return chooseWithTypeErrors(labs, {policy, choose, pointsAfter});
+}
+
+/** The search for late days weighs these points, because a lab's floor may swallow a penalty. */
+function withAdjustment(
+  handIns: readonly HandedIn[], adjustments: LabAdjustments,
+): readonly HandedIn[] {
+  const ofLab = adjustments.filter(({lab}) => lab === handIns[0]?.grade.lab);
+  return handIns.map(handIn =>
+    ({...handIn, adjustment: sumOf([...ofLab, ...handIn.grade.rulePoints ?? []], 'points')}));
+}
+
+/** A column counts for a student once they have points in it. */
+function settleByHand(
+  all: readonly Adjustment[], excused: readonly number[], policy: Policy,
+): Pick<Grade, 'columns' | 'adjustments'> {
+  // An adjustment of 0 is a comment.
+  const adjustments = all.flatMap(({lab, points, reason, item}) => {
+    if (lab === undefined || points === 0) return [];
+    if (excused.includes(lab) || policy.labs[lab]?.points === 0) return [];
+    return {lab, points, reason, ...item !== undefined && {isRubric: true as const}};
+  });
+  const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {
+    const own = all.filter(one => one.column === name);
+    return own.length === 0 ? [] : [{
+      name, title: column.title ?? name, pointsMost: column.points,
+      ...definedFields({lab: column.lab}),
+      points: Math.max(0, roundPoints(sumOf(own, 'points'))),
+      reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
+    }];
+  });
+  return {
+    ...adjustments.length === 0 ? {} : {adjustments}, ...columns.length === 0 ? {} : {columns},
+  };
+}
+
+/** An extra counts once somebody is in its list: then it has taken place. */
+function settleExtras(
+  answersByKind: AnswersByKind, policy: Policy, {hasNoTerm}: Pick<Unsettled, 'hasNoTerm'>,
+): ExtraGrades {
+  return Object.fromEntries(EXTRAS.flatMap(({kind}) => {
+    const {points: pointsMost = 0, lines = []} = policy[kind] ?? {};
+    const answers = answersByKind[kind];
+    if (lines.length === 0 || hasNoTerm && answers === undefined) return [];
+    return [[kind, answers === undefined ? {points: 0, pointsMost} : {
+      points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
+    }]];
+  }));
+}
+
+/** Merges the entries for one grade. The most generous excuse counts, and the first override. */
+export function joinSettings(entries: readonly StudentPolicy[]): StudentPolicy {
+  const override = entries.find(one => one.override !== undefined)?.override;
+  const held = entries.find(one => one.held !== undefined)?.held;
+  return {
+    excused: [...new Set(entries.flatMap(one => one.excused ?? []))].sort((a, b) => a - b),
+    excusedDays: Math.max(0, ...entries.map(one => one.excusedDays ?? 0)),
+    ...definedFields({override, held}),
+  };
+}
+
+/** Adds the times and points of all the lab's hand-ins, if it has several. */
+function withHistory(
+  counted: HandedIn, labs: readonly (readonly HandedIn[])[],
+): LabGrade {
+  const all = labs.find(handIns => handIns.includes(counted)) ?? [];
+  if (all.length < 2) return counted.grade;
+  const inOrder = all.toSorted((a, b) => msOf(a) - msOf(b));
+  return {
+    ...counted.grade,
+    handIns: inOrder.map(one => ({
+      ...one.submittedAt === undefined || one.isTimeUnknown ? {} : {submittedAt: one.submittedAt},
+      points: one.grade.points, isCounted: one === counted,
+    })),
+  };
+}
+
+/** Hand-ins without a time come first, and keep their order among themselves. */
+function msOf({submittedAt}: HandedIn): number {
+  return submittedAt === undefined ? 0 : Date.parse(submittedAt);
+}
