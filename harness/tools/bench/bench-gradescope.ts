@@ -4,7 +4,7 @@
  * The kernel enforces the limits. The zip's own script runs the reference, in the sandbox that a
  * container allows. Node.js is copied inside the limits, so its memory counts. It must be a single
  * file, as official builds are. The packages are this kit's, and their cached files do not count.
- * Read next: limited-group.ts; instructor/reports/formats/gradescope/run_autograder.
+ * Read next: limited-group.ts; gradebook/reports/formats/gradescope/run_autograder.
  */
 import {unzipSync} from 'fflate';
 import {spawn} from 'node:child_process';

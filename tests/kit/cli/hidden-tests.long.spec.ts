@@ -24,7 +24,7 @@ describe('hidden tests', function tests() {
     const packageFile = path.join(copy, 'package.json');
     const text = fs.readFileSync(packageFile, 'utf8');
     fs.writeFileSync(packageFile, text.replace('"role": "kit"', '"role": "student"'));
-    for (const part of ['grade', 'instructor', 'tools']) {
+    for (const part of ['grade', 'gradebook', 'handout', 'tools']) {
       removeFolder(path.join(copy, 'harness', part));
     }
     fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'));

@@ -1,4 +1,4 @@
-/** The text of each kind of failure, byte for byte. Read next: report/golden/*.txt. */
+/** The text of each kind of failure, byte for byte. Read next: ../report/golden/*.txt. */
 import {expect} from 'chai';
 import {PLAIN} from '../../../../harness/feedback/report/look';
 import {

@@ -13,7 +13,7 @@ import {dueOn, TrialCourse} from '../trials/trial-course';
 
 function specHolding(terms: string): string {
   return `import {hiddenLab, scenario, section} from 'flotilla/scenario';
-import {LogScript} from '../../../1-log/log-script';
+import {LogScript} from '../../1-log/log-script';
 hiddenLab(1, 'log', () => section('§5.3', 'ours', () =>
   scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async scene => {
     await new LogScript(scene.object).start('1 1').holds('${terms}').run();
@@ -21,7 +21,7 @@ hiddenLab(1, 'log', () => section('§5.3', 'ours', () =>
 }
 
 const SPEC_OF_LAB_12 = `import {hiddenLab, section} from 'flotilla/scenario';
-import {scenario} from '../../../../harness/protocols/own-raft';
+import {scenario} from '../../../harness/protocols/own-raft';
 hiddenLab('12a', 'own-election', () => section('§5.2', 'ours', () =>
   scenario('one leads', {name: 'one', points: 1, servers: 1}, async ({cluster}) => {
     await cluster.checkOneLeader();

@@ -60,7 +60,7 @@ export const KINDS = {
   },
   goldens: {
     holds: 'the stored texts of reports',
-    files: ['tests/kit/{report,linearizability}/golden/*'],
+    files: ['tests/kit/{feedback/report,linearizability}/golden/*'],
     specs: [
       'feedback/report/lab-report.spec.ts', 'feedback/failure/render-failure.spec.ts',
       'feedback/failure/trace-columns.spec.ts',

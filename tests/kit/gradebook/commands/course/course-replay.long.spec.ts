@@ -26,7 +26,7 @@ const runChecks = require('../../../../../harness/gradebook/commands/grade/run-c
   typeof import('../../../../../harness/gradebook/commands/grade/run-checks');
 
 const OWN_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
-import {LogScript} from '../../../../1-log/log-script';
+import {LogScript} from '../../1-log/log-script';
 hiddenLab(1, 'log', () => section('§5.3', 'ours', () =>
   scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async scene => {
     await new LogScript(scene.object).start('1 1').holds('1 1').run();
