@@ -17,7 +17,7 @@ import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {checksumOf, submissionDigest} from '../runner/submission/checksum';
-import {gradedText} from '../runner/submission/file-rule';
+import {gradedText} from '../scenario/course/file-rule';
 import {Refused} from '../runner/submission/intake/refused';
 import {takeZip} from '../runner/submission/take-zip';
 import type {TakenZip} from '../runner/submission/take-zip';

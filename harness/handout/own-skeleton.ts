@@ -10,7 +10,7 @@ import {root} from '../host/register.js';
 import type {KitPath} from '../parts/declaration';
 import {namesImportedByText} from '../parts/imports';
 import {allLabs, warmUp} from '../scenario/labs';
-import {whyPassedOver} from '../runner/submission/file-rule';
+import {whyPassedOver} from '../scenario/course/file-rule';
 import {rename} from '../system/held-files.js';
 import {removeFolder} from '../system/remove-folder.js';
 import {isTypeScriptSource} from '../system/source-names';

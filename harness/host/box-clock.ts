@@ -11,9 +11,9 @@
  */
 import type {Clock, TimerId} from '@sinonjs/fake-timers';
 import {createFakeClock, peekNextTimer} from './globals/fake-timers';
-import {OldTickers} from './globals/old-tickers';
-import type {Lease} from './globals/old-tickers';
-import {TimerChains} from './globals/timer-chains';
+import {OldTickers} from './limits/old-tickers';
+import type {Lease} from './limits/old-tickers';
+import {TimerChains} from './limits/timer-chains';
 
 /** A chain of timers without delay this long is a storm. */
 const STORM_LENGTH = 1_000;

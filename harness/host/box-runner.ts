@@ -19,9 +19,9 @@ import type {Guest, GuestContext, Program} from './guest';
 import {NotJson, showArgument, toWire} from './json';
 import type {Json} from './json';
 import type {LoadingBox, ModuleLoader} from './loading/module-loader';
-import {OLD_TICKERS_MAX} from './globals/old-tickers';
+import {OLD_TICKERS_MAX} from './limits/old-tickers';
 import {byteLength} from './surroundings';
-import {CHAINS_MOST} from './globals/timer-chains';
+import {CHAINS_MOST} from './limits/timer-chains';
 import type {SlowInput} from './limits/watchdog';
 import {WorkLimit} from './limits/work-limit';
 

@@ -14,7 +14,7 @@ import type {Json} from './json';
 import {ModuleLoader} from './loading/module-loader';
 import type {Patch} from './loading/module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
-import {rejections} from './globals/rejections';
+import {rejections} from './rejections';
 import {eventLoop, variables} from './surroundings';
 import type {Guard} from './limits/watchdog';
 

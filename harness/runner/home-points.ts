@@ -33,7 +33,7 @@ import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {checkTypes} from '../scenario/errors/type-check';
 import type {GradedTexts} from './submission/checksum';
-import {LAB_FILES} from './submission/file-rule';
+import {LAB_FILES} from '../scenario/course/file-rule';
 import {isRunning} from '../system/processes/process-mark';
 import {removeFolder} from '../system/remove-folder.js';
 import {writeFilesInto} from '../system/write-files';

@@ -207,8 +207,8 @@ export class RunProgress {
     if (found === undefined || testsKitSolution(this.run)) return undefined;
     const [unit, {files}] = found;
     const step = findStepNumber(unit, fullTitleOf(failed));
-    const {readHistory} = require('./experiments/function-history') as
-      typeof import('./experiments/function-history');
+    const {readHistory} = require('./function-history') as
+      typeof import('./function-history');
     return readHistory(store, {unit, step, files, isStepAsked: options.step !== undefined});
   }
 

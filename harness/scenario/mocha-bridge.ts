@@ -5,7 +5,7 @@
  * Other reporters get an error whose message has the claim and the replay command. Its stack has
  * the whole explanation, the student's lines and the test's line. If the failure compares two
  * values, the error has them as `actual` and `expected`.
- * Read next: feedback/report/mocha-reporter.ts; runner/mocha/mocha-session.ts.
+ * Read next: runner/mocha/mocha-reporter.ts; runner/mocha/mocha-session.ts.
  */
 import type Mocha from 'mocha';
 import {InProcessHost} from '../host/in-process-host';

@@ -3,7 +3,7 @@
  *
  * Promises: memory is bounded. All runs on one host share a room, so a single test has all of it.
  * A run that finds the room full still keeps its first and last prints, and counts the others.
- * Read next: run.ts, which fills it; feedback/failure/print-lines.ts.
+ * Read next: run.ts, which fills it; feedback/report/print-lines.ts.
  */
 import type {Host, Print} from '../host/box';
 

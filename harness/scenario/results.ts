@@ -35,7 +35,7 @@ export interface ResultOptions {
   readonly together?: number;
   /** Limits the runs that explain a failure. */
   readonly budget?: RunOptions['budget'];
-  /** Whether a result holds the test's prints, for feedback/failure/print-lines.ts. */
+  /** Whether a result holds the test's prints, for feedback/report/print-lines.ts. */
   readonly keepsPrints?: boolean;
 }
 

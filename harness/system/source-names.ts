@@ -1,7 +1,7 @@
 /**
  * The rule of what a source file is called, in any language.
  *
- * Read next: source-files.ts; runner/submission/file-rule.ts.
+ * Read next: source-files.ts; scenario/course/file-rule.ts.
  */
 
 /** Lab 12 takes these beside TypeScript. */

@@ -136,7 +136,7 @@ const WITHOUT_SMALL_FORM: readonly LeftOutTests[] = [
     reason: 'Points need whole labs, on the site and at a terminal. That takes 37 CPU seconds.',
   },
   {
-    file: 'extras/site/short-way.ts',
+    file: 'extras/site/page/steps/short-way.ts',
     titles: ['that its steps alone finish'],
     reason: 'The browser must test every lab of the way, which takes 31 CPU seconds.',
   },

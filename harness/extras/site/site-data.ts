@@ -8,7 +8,7 @@ import type {Demonstration} from '../../tutor/play/model/demonstrations';
 import type {Recording} from '../../tutor/play/recordings';
 import type {Unit} from '../../feedback/progress/units';
 import type {LabWeights} from '../../scenario/points';
-import type {GradedNames} from '../../runner/submission/names-and-sizes';
+import type {GradedNames} from '../../scenario/course/names-and-sizes';
 import type {Additions} from './engine/messages';
 import type {Passage} from './search/passage';
 

@@ -14,7 +14,7 @@ import {listUsedFiles, warmUp} from '../../scenario/labs';
 import {newestRelease, releaseNamedBy} from '../../scenario/course/release-notes';
 import {
   GRADED_NAMES, gradedText, isInWarmUp, whyPassedOver,
-} from '../../runner/submission/file-rule';
+} from '../../scenario/course/file-rule';
 import {WrongUse} from '../../system/wrong-use';
 import {listChapters} from './chapters/chapter-list';
 import {listChoosableIds} from './chapters/predictions';

@@ -8,7 +8,7 @@
 import {fileSystem, path} from '../../host/surroundings';
 import type {Outcome} from '../../scenario/outcome';
 import type {ServerProgram, Subject} from '../../scenario/subject';
-import {isInWarmUp, whyPassedOver} from '../../runner/submission/file-rule';
+import {isInWarmUp, whyPassedOver} from '../../scenario/course/file-rule';
 import {decodeSavedText} from '../../system/saved-text';
 import {isProgramSource, isTypeScriptSource} from '../../system/source-names';
 import {codeReader} from './code-quote';

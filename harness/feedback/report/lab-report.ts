@@ -17,7 +17,7 @@ import type {Paint} from './look';
 import {countRows, paintFor, tidy, visibleWidth} from './look';
 import type {PlainTest} from './plain-test';
 import type {PostponedTest} from './postponed-lines';
-import type {PrintOptions} from '../failure/print-lines';
+import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
 import {endingLines, knowsScore, unwrittenLines} from './report-ending';
@@ -292,8 +292,8 @@ export class LabReport {
 
   private describePrints(): readonly string[] {
     if (this.results.every(({prints}) => prints === undefined)) return [];
-    const {printLines} = require('../failure/print-lines') as
-      typeof import('../failure/print-lines');
+    const {printLines} = require('./print-lines') as
+      typeof import('./print-lines');
     return printLines(this.results, this.options);
   }
 

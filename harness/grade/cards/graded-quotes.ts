@@ -19,7 +19,7 @@ import {paintQuote, quoteBrokenFile} from '../../feedback/failure/report-quotes'
 import type {ScenarioResult} from '../../scenario/outcome';
 import {withinFile} from '../../scenario/errors/syntax-error';
 import type {GradedTexts} from '../../runner/submission/checksum';
-import {PROGRAM_FOLDERS, isProgramFile} from '../../runner/submission/file-rule';
+import {PROGRAM_FOLDERS, isProgramFile} from '../../scenario/course/file-rule';
 import type {LabFound, ScenarioFound, SubmissionFound} from '../model/found';
 
 const SKELETON = 'skeleton/';

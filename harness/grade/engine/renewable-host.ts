@@ -5,7 +5,7 @@
  * fresh process. No process is started before there is a box for it.
  * Read next: run-tasks.ts.
  */
-import {AwakeClock} from '../../host/awake-clock';
+import {AwakeClock} from '../../host/limits/awake-clock';
 import {HostDied, givenTo} from '../../host/box';
 import type {BatchEffects, BoxInput, Host} from '../../host/box';
 import {ProcessHost} from '../../host/process/process-host';

@@ -9,7 +9,7 @@
  */
 import crypto from 'node:crypto';
 import fs from 'node:fs';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {definedFields} from '../../host/json';
 import {parseFrame} from '../../host/stack-frames';
 import {groupIntoProblems} from '../../feedback/report/problems';

@@ -8,7 +8,7 @@
  * Read next: uploads.ts, which reads one attempt; downloads.ts, which finds attempts.
  */
 import type {GradedTexts} from '../../runner/submission/checksum';
-import {isFileOfLab, splitPath} from '../../runner/submission/file-rule';
+import {isFileOfLab, splitPath} from '../../scenario/course/file-rule';
 import {listOf, shownName} from '../../runner/submission/intake/choose';
 import type {OpenedTree} from '../../runner/submission/intake/parts';
 import {NoCode, Refused} from '../../runner/submission/intake/refused';

@@ -6,7 +6,7 @@
 import {parseImports} from '../../host/loading/parsed-imports';
 import {mayImport} from '../../scenario/own-imports';
 import type {GradedTexts} from '../../runner/submission/checksum';
-import {LAB_FILES} from '../../runner/submission/file-rule';
+import {LAB_FILES} from '../../scenario/course/file-rule';
 import {shownName} from '../../runner/submission/intake/choose';
 import {withImportedPaths} from '../../runner/submission/intake/flat-files';
 

@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {FILE_BYTES_MOST} from '../../runner/submission/file-rule';
+import {FILE_BYTES_MOST} from '../../scenario/course/file-rule';
 import {EntryCount, isArchive, isSkipped} from '../../runner/submission/intake/file-tree';
 import type {HandedIn, FileTree} from '../../runner/submission/intake/file-tree';
 import {isNearCode} from '../../runner/submission/intake/near-names';

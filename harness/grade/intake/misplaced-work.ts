@@ -11,7 +11,7 @@ import type {Lab} from '../../scenario/labs';
 import type {GradedTexts} from '../../runner/submission/checksum';
 import {
   FILE_BYTES_MOST, gradedText, isProgramFile, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath,
-} from '../../runner/submission/file-rule';
+} from '../../scenario/course/file-rule';
 import {listOf, shownName} from '../../runner/submission/intake/choose';
 import {isArchive, isSkipped} from '../../runner/submission/intake/file-tree';
 import type {FileTree, HandedIn} from '../../runner/submission/intake/file-tree';

@@ -8,7 +8,7 @@
  */
 import {allLabs} from '../../scenario/labs';
 import type {GradedTexts} from '../../runner/submission/checksum';
-import {isProgramFile, LAB_FILES, splitPath} from '../../runner/submission/file-rule';
+import {isProgramFile, LAB_FILES, splitPath} from '../../scenario/course/file-rule';
 import {listOf, shownName} from '../../runner/submission/intake/choose';
 import {isArchive} from '../../runner/submission/intake/file-tree';
 import {withImportedPaths} from '../../runner/submission/intake/flat-files';

@@ -16,7 +16,7 @@ import {allLabs, coreLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {followImports} from '../../scenario/own-imports';
 import type {OwnFiles} from '../../scenario/own-imports';
-import {isProgramFile} from '../../runner/submission/file-rule';
+import {isProgramFile} from '../../scenario/course/file-rule';
 import {pathsImportedBy} from '../../runner/submission/intake/imported-names';
 import type {Taken} from '../../runner/submission/intake/taken';
 import type {LabFiles} from './found';

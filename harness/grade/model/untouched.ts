@@ -12,7 +12,7 @@ import crypto from 'node:crypto';
 import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {isProgramFile} from '../../runner/submission/file-rule';
+import {isProgramFile} from '../../scenario/course/file-rule';
 import {courseSkeleton} from '../../handout/course-skeleton';
 import {isInElective} from './lab-files';
 

@@ -7,7 +7,7 @@
  */
 import type {ChildProcessByStdio} from 'node:child_process';
 import type {Readable, Writable} from 'node:stream';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {killTree} from '../../system/processes/kill-tree';
 
 export interface Captured {

@@ -6,7 +6,7 @@
  * Read next: stage.ts, which throws it; ../control.ts, which reports it.
  */
 import type {ChildProcess} from 'node:child_process';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {LEFTOVERS_MS} from './captured';
 
 const STDERR_BYTES_MAX = 2_000;

@@ -11,7 +11,7 @@ import path from 'node:path';
 import {
   asPattern, BUILT_IN_TYPES, REFUSED_PROJECT, STUDENT_OPTIONS,
 } from '../../scenario/errors/type-check';
-import {LAB_FILES} from '../../runner/submission/file-rule';
+import {LAB_FILES} from '../../scenario/course/file-rule';
 import {courseSkeleton} from '../../handout/course-skeleton';
 import {capture} from './captured';
 import {closeProject} from './closed-project';

@@ -13,7 +13,7 @@ import path from 'node:path';
 import {FolderInUse, lockFolder} from '../../system/folder-lock';
 import {isFolder} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
-import {removeVerdicts} from '../model/verdicts-folder';
+import {removeVerdicts} from './verdicts-folder';
 import type {Finding} from '../engine/finding';
 
 /** A finding, whoever's it is. */

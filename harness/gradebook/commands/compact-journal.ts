@@ -15,7 +15,7 @@ import {lockResults} from '../journal/journal';
 import {tidyKeptWithin} from '../journal/kept-files';
 import {isShardJournal} from '../journal/packed-lines';
 import {removeUnusedFailures} from '../journal/unused-failures';
-import {VERDICTS} from '../../grade/model/verdicts-folder';
+import {VERDICTS} from '../../grade/verdicts/verdicts-folder';
 
 export interface Compacted {
   readonly bytesBefore: number;

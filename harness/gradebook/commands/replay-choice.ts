@@ -21,7 +21,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {findMistakes} from '../points/own-mistakes';
 import {staffToken} from '../reports/staff-replay';
 import {findInClass} from './course/course-adjust';
-import {labsAsked} from './grade/grade-options';
+import {labsAsked} from './grade-options';
 
 export interface ReplayChoice {
   readonly grade: Grade;

@@ -34,7 +34,7 @@ import {tryLanguages} from '../../grade/sandbox/language-trial';
 import {CannotWrite} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
 import type {Policy} from '../../grade/model/policy';
-import {VERDICTS} from '../../grade/model/verdicts-folder';
+import {VERDICTS} from '../../grade/verdicts/verdicts-folder';
 import type {ClassGrades} from '../points/class-grades';
 import {ownReports, REPLAYS} from '../reports/writing/report-files';
 import {chooseReplay, findGrade, gradeLabel} from './replay-choice';

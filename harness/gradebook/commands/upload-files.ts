@@ -4,7 +4,7 @@
  * Promises: moodle.csv is never advised for a lab that uses Moodle's worksheet, because its import
  * overrides the grades, and Moodle then takes no worksheet. The worksheet comes before the zip,
  * because Moodle skips the rows of students who got a feedback file after the export.
- * Read next: course/course-reports.ts; reports/upload-note.ts.
+ * Read next: course/course-reports.ts; reports/writing/upload-note.ts.
  */
 import {counted} from '../../world/text-layout';
 import {findAskedLabs} from '../journal/given';
@@ -18,8 +18,8 @@ import type {UploadFile} from '../reports/items/item';
 import type {UploadScope} from '../reports/items/withholding';
 import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
-import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
-import type {UploadNote} from '../reports/upload-note';
+import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/writing/upload-note';
+import type {UploadNote} from '../reports/writing/upload-note';
 import type {Reporting} from './grade/grade-reporting';
 
 type Results = Pick<Reporting, 'outFolder' | 'outShown' | 'files'>;

@@ -17,7 +17,7 @@ import {MOVED_POINTS, ownReports, REPORTS, submissionIn} from '../reports/writin
 import {writeWhole} from '../reports/writing/whole-files';
 import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
-import {VERDICTS} from '../../grade/model/verdicts-folder';
+import {VERDICTS} from '../../grade/verdicts/verdicts-folder';
 import {filteredLines, needsFiltering, replaceJournal} from '../upkeep/filtered-journal';
 import type {CourseFolder} from './course';
 import {listTeamFiles} from './course-teams';

@@ -6,7 +6,7 @@
 import {once} from 'node:events';
 import path from 'node:path';
 import type {Worker} from 'node:worker_threads';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {startKitThread} from '../../system/kit-thread';
 import type {MarkedCode} from './marked-code';
 

@@ -51,7 +51,7 @@ import type {Policy} from '../../grade/model/policy';
 import type {RunWatcher} from '../model/run-watcher';
 import {exposesGraderFiles} from '../../grade/model/sandbox-identity';
 import {slipsOfFailure} from '../../grade/model/slip-codes';
-import {VERDICTS} from '../../grade/model/verdicts-folder';
+import {VERDICTS} from '../../grade/verdicts/verdicts-folder';
 import type {Absent} from '../people/rosters/roster';
 import {movedPointsIn} from '../reports/moved-points';
 import type {MovedPoints} from '../reports/moved-points';

@@ -10,7 +10,7 @@ import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {IN_GROUP, endGroup} from '../../system/processes/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';

@@ -4,7 +4,7 @@
  * Replaying the history could not tell that, because `compact` and `forget` drop parts of it.
  * Promises: no points depend on these lines. They belong to no act, so no undo cancels them. Each
  * keeps its time through `compact` and merges, and that time alone orders them.
- * Read next: reports/report-memory.ts and reports/canvas-labs.ts, which read and make them.
+ * Read next: reports/report-memory.ts and reports/formats/canvas-labs.ts, which read and make them.
  */
 import fs from 'node:fs';
 import type {Student} from '../../grade/model/grade';

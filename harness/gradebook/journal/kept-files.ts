@@ -12,7 +12,7 @@ import {
   checksumOf, RECEIPT_FILE, sortedByName, submissionDigest,
 } from '../../runner/submission/checksum';
 import type {GradedTexts} from '../../runner/submission/checksum';
-import {whyPassedOver} from '../../runner/submission/file-rule';
+import {whyPassedOver} from '../../scenario/course/file-rule';
 import {listFilesDeep, readFolderDeep} from '../../system/folder-entries';
 import {rename, uniqueName} from '../../system/held-files.js';
 import {setAside} from '../../system/others-files';

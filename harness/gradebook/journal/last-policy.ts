@@ -3,7 +3,7 @@
  *
  * Promises: results tell no secret. It is read again from the policy's own file, and taken only if
  * it is still the same; nobody is graded on other hidden seeds because an option was forgotten.
- * Read next: journal.ts; commands/grade/grade-options.ts, which asks.
+ * Read next: journal.ts; commands/grade-options.ts, which asks.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -4,7 +4,8 @@
  * A run without a course shows the equal grades of partners as one result, and so does the page in
  * a group's feedback.zip.
  * Promises: a group's result decides no points, because each member's grade is settled first.
- * Read next: student-grade.ts; reports/shared-feedback.ts, for partners whose grades differ.
+ * Read next: student-grade.ts; reports/formats/shared-feedback.ts, for partners whose grades
+ * differ.
  */
 import {isDeepStrictEqual} from 'node:util';
 import type {Grade} from '../../grade/model/grade';

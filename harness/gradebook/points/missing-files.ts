@@ -12,7 +12,7 @@ import {loadErrorLines} from '../../feedback/report/load-report';
 import {PLAIN} from '../../feedback/report/look';
 import {MISSING_FILE} from '../../scenario/errors/fault-watch';
 import {labNumbered} from '../../scenario/labs';
-import {isProgramFile, PROGRAM_FOLDERS, splitPath} from '../../runner/submission/file-rule';
+import {isProgramFile, PROGRAM_FOLDERS, splitPath} from '../../scenario/course/file-rule';
 import type {LabFound} from '../../grade/model/found';
 import type {LabGrade, ScenarioGrade} from '../../grade/model/grade';
 

@@ -11,7 +11,7 @@ import {labTestFolders} from '../../parts/build';
 import {listKitFiles, readKitFile} from '../../parts/kit-files';
 import {RULE_TABLE} from '../../scenario/rules/table';
 import {MISSING_FILE, UNREADABLE} from '../../scenario/errors/fault-watch';
-import {LAB_FILES} from '../../runner/submission/file-rule';
+import {LAB_FILES} from '../../scenario/course/file-rule';
 import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
 import type {Grade, LabGrade, ScenarioGrade, StaffComment} from '../../grade/model/grade';

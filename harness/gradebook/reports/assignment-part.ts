@@ -4,7 +4,8 @@
  * Promises: it is cut from the grade of the whole term, because free days join the labs. It is
  * built from named fields, so a new field of a grade stays out. Another lab changes it only through
  * the attempt that counts and the cost of lateness.
- * Read next: shared-feedback.ts, for a group; feedback.ts, which then removes the unseen tests.
+ * Read next: formats/shared-feedback.ts, for a group; feedback.ts, which then removes the unseen
+ * tests.
  */
 import {definedFields} from '../../host/json';
 import type {HandIn} from '../journal/hand-ins';

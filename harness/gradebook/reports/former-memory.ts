@@ -15,7 +15,7 @@ import {ForgottenFilter} from '../people/forgotten-filter';
 import type {ClassGrades} from '../points/class-grades';
 import {MEMORY_FILE} from './writing/report-files';
 import {hasUnreportedForget} from './writing/report-stamp';
-import {readUploadNote} from './upload-note';
+import {readUploadNote} from './writing/upload-note';
 
 /** Before schema 12, the note of a clone's uploads had this for canvas.csv. */
 interface FormerLabsNote {

@@ -3,7 +3,7 @@
  *
  * Promises: a student's own page never goes under a name that somebody else can open. Downloads of
  * different assignments are never joined, because one number may mean different students in them.
- * Read next: ./formats/feedback-zip.ts; ./shared-feedback.ts.
+ * Read next: ./formats/feedback-zip.ts; ./formats/shared-feedback.ts.
  */
 import {checksumOf} from '../../runner/submission/checksum';
 import type {RunLine} from '../journal/journal';

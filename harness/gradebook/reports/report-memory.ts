@@ -13,7 +13,7 @@ import {referToPerson} from '../people/find-student';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {CanvasLabs, findChangedAt} from './canvas-labs';
+import {CanvasLabs, findChangedAt} from './formats/canvas-labs';
 import type {GivenMarks, MarkOwner, ReportContext} from './formats/report-maker';
 import {listGivenUpgrades, readFormerMemory} from './former-memory';
 

@@ -28,7 +28,7 @@ import {
   areUploadsHeld, heldFolder, holdUploads, locateReports, releaseUploads,
 } from './writing/held-uploads';
 import {InputDigests} from './writing/input-digests';
-import {findCanvasWork} from './canvas-work';
+import {findCanvasWork} from './formats/canvas-work';
 import {findUploads, isTotalUploaded, listGradedLabs} from './lab-downloads';
 import {notesOnLostFailures} from './lost-failures';
 import {FORMER} from './writing/own-files';
@@ -44,14 +44,14 @@ import type {StandingPair} from './similar-pairs';
 import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
 import type {Grade} from '../../grade/model/grade';
-import {removeVerdicts, VERDICTS} from '../../grade/model/verdicts-folder';
+import {removeVerdicts, VERDICTS} from '../../grade/verdicts/verdicts-folder';
 import {completeItems} from './items/flag-items';
 import {confirmationsOf} from './items/make';
 import {ReportWriter} from './writing/report-writer';
 import type {Remembered} from './writing/report-writer';
 import {listUsedItems} from './rubric-use';
 import {listTimesMakers} from './times-roster';
-import {NOTE_FILE, noteUploads, WORKSHEET_FILE} from './upload-note';
+import {NOTE_FILE, noteUploads, WORKSHEET_FILE} from './writing/upload-note';
 import {UNFINISHED, writeIfChanged} from './writing/whole-files';
 import {WrittenFiles} from './writing/written-files';
 import {WritingProgress} from './writing/writing-progress';

@@ -6,7 +6,8 @@
  * shipped-builds.json has the builds of all releases, because a student may have an older copy.
  * Windows of the reference's source do not count, because an honest solution may resemble the
  * reference, and an unlocked file is the reference. Nor do those of a course's own skeleton.
- * Read next: code-shapes.ts; tests/kit/handout/shipped-builds.long.spec.ts, which adds builds.
+ * Read next: code-shapes.ts; tests/kit/handout/pasted/shipped-builds.long.spec.ts, which adds
+ * builds.
  */
 import {listKitFiles, readKitFile} from '../../parts/kit-files';
 import {allLabs} from '../../scenario/labs';

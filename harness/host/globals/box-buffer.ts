@@ -9,7 +9,7 @@
  * Read next: loading/module-loader.ts, which calls this.
  */
 import {refuse} from './refusals';
-import {rejections} from './rejections';
+import {rejections} from '../rejections';
 import {Buffer} from '../surroundings';
 
 /** Node.js pools larger buffers too, but another size here would move grades. */

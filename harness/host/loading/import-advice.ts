@@ -3,7 +3,7 @@
  *
  * A student's file is imported as '#solution/' and its path, without an ending. Boxes, unit tests
  * and the type check all give this advice for other spellings.
- * Read next: scenario/errors/broken-file.ts; runner/mocha/solution-imports.ts.
+ * Read next: scenario/errors/broken-file.ts; runner/unit-tests/solution-imports.ts.
  */
 
 const SOLUTION = '#solution/';

@@ -5,9 +5,9 @@
  * each: one timer looks at the clock at every tick, and when the limit may be over.
  * Promises: with all waiting, no more than three times the limit passes, so that a process cannot
  * buy time by asking slow questions. It keeps nobody's process alive.
- * Read next: awake-clock.ts; process-host.ts.
+ * Read next: limits/awake-clock.ts; process-host.ts.
  */
-import {AwakeClock, TICK_MS} from '../awake-clock';
+import {AwakeClock, TICK_MS} from '../limits/awake-clock';
 
 /** Of the limit, waiting included. */
 const WHOLE = 3;

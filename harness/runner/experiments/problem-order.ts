@@ -66,8 +66,8 @@ function hasFailed({verdict}: ScenarioResult): boolean {
   return verdict === 'failed';
 }
 
-function loadLookAhead(): typeof import('../look-ahead') {
-  return require('../look-ahead') as typeof import('../look-ahead');
+function loadLookAhead(): typeof import('./look-ahead') {
+  return require('./look-ahead') as typeof import('./look-ahead');
 }
 
 function listLaterFunctions(

@@ -8,7 +8,7 @@
 import {endReport, openReport} from '../../feedback/report/console-report';
 import type {ConsoleReportOptions} from '../../feedback/report/console-report';
 import type {LabReport} from '../../feedback/report/lab-report';
-import {FlotillaReporter} from '../../feedback/report/mocha-reporter';
+import {FlotillaReporter} from './mocha-reporter';
 import {output} from '../../feedback/report/output';
 import type {NotRun} from '../../feedback/report/report-ending';
 import type {ScenarioDefinition} from '../../scenario/definition';

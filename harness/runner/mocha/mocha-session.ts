@@ -8,7 +8,7 @@
 import {Watchdog} from '../../host/limits/watchdog';
 import {testsOfStep} from '../../feedback/progress/units';
 import type {Unit} from '../../feedback/progress/units';
-import {explainForMocha, writePrints} from '../../feedback/report/mocha-failure';
+import {explainForMocha, writePrints} from './mocha-failure';
 import {output} from '../../feedback/report/output';
 import {fullTitleOf} from '../../feedback/report/scenario-list';
 import type {ScenarioDefinition} from '../../scenario/definition';

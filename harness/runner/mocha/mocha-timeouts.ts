@@ -2,9 +2,9 @@
  * Makes mocha's timeouts leave out the time in which this process stood still.
  *
  * Promises: no test times out while a debugger is attached, and one may attach at any time.
- * Read next: host/awake-clock.ts; unit-tests/unit-test-limits.ts, which calls this.
+ * Read next: host/limits/awake-clock.ts; unit-tests/unit-test-limits.ts, which calls this.
  */
-import {GAP_MS_MAX, startLimit} from '../../host/awake-clock';
+import {GAP_MS_MAX, startLimit} from '../../host/limits/awake-clock';
 import {isDebugged} from '../../host/register.js';
 
 /** A test may fake these. */

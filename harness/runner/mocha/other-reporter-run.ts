@@ -2,12 +2,12 @@
  * A run of mocha with one of its own reporters, for `flotilla test --reporter`.
  *
  * Promises: only that reporter writes to stdout. It sees all tests, so they run in this process.
- * Read next: mocha-tests.ts; feedback/report/mocha-failure.ts.
+ * Read next: mocha-tests.ts; mocha-failure.ts.
  */
 import {
   findLoadErrors, listOtherTypeErrors, loadReportLines,
 } from '../../feedback/report/load-report';
-import {explainForMocha, writePrints} from '../../feedback/report/mocha-failure';
+import {explainForMocha, writePrints} from './mocha-failure';
 import {output} from '../../feedback/report/output';
 import {ownCodeReader} from '../../feedback/failure/own-code';
 import type {PostponedTest} from '../../feedback/report/postponed-lines';

@@ -11,7 +11,7 @@ import type {Look} from '../../feedback/report/look';
 import type {DrawnRun} from '../../feedback/report/output';
 import {output} from '../../feedback/report/output';
 import {quoteOwnCode} from '../../feedback/failure/own-code';
-import {printLines} from '../../feedback/failure/print-lines';
+import {printLines} from '../../feedback/report/print-lines';
 import {renderFailure} from '../../feedback/failure/render-failure';
 import {renderTrace} from '../../feedback/failure/trace-columns';
 import {scenarioOf, seedOfStory} from '../../scenario/played-story';

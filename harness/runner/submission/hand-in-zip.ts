@@ -14,7 +14,7 @@ import type {Subject} from '../../scenario/subject';
 import {WrongUse} from '../../system/wrong-use';
 import {checksumOf, sortedByName, submissionDigest} from './checksum';
 import type {GradedTexts} from './checksum';
-import {gradedText, isFileOfLab, whyRefused} from './file-rule';
+import {gradedText, isFileOfLab, whyRefused} from '../../scenario/course/file-rule';
 import {lookAtHome} from './home-files';
 import {zipHandIn} from './zip-format';
 

@@ -2,7 +2,7 @@
  * Applies the rule of submissions to a student's own folder, and says what the grader would say.
  *
  * Promises: no file is opened, so every test run can afford to look.
- * Read next: file-rule.ts; hand-in-zip.ts, which packs the graded files.
+ * Read next: scenario/course/file-rule.ts; hand-in-zip.ts, which packs the graded files.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,8 +11,8 @@ import {readFolder, statsOf} from '../../system/folder-entries';
 import {
   GRADED_FOLDERS, isInWarmUp, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver,
   whyRefused,
-} from './file-rule';
-import type {SizedFile} from './file-rule';
+} from '../../scenario/course/file-rule';
+import type {SizedFile} from '../../scenario/course/file-rule';
 
 export interface HomeFile extends SizedFile {
   /** The place on the disk. `name` is the path within the skeleton that the grader sees. */

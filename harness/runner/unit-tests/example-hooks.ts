@@ -3,11 +3,11 @@
  *
  * Promises: an example leaves it to its lab's scenarios to tell of an unwritten function, of code
  * that does not load, and of prints. Without those scenarios, it is a unit test like any other.
- * Read next: example-imports.ts; example-globals.ts; feedback/report/mocha-reporter.ts.
+ * Read next: example-imports.ts; example-globals.ts; mocha/mocha-reporter.ts.
  */
 import type {FaultKind} from '../../host/box';
 import {toKitPath} from '../../parts/kit-files';
-import type {FlotillaTest} from '../../feedback/report/mocha-reporter';
+import type {FlotillaTest} from '../mocha/mocha-reporter';
 import {isRunaway, lastEffect} from '../../scenario/errors/loops';
 import {failedToLoad} from '../../scenario/outcome';
 import type {ScenarioResult} from '../../scenario/outcome';

@@ -3,7 +3,7 @@
  *
  * Promises: no code of the student runs while mocha loads an example, so a file that does not load
  * cannot stop mocha. Each test gets fresh modules, so `--watch` never tests old code.
- * Read next: example-hooks.ts; mocha/solution-imports.ts.
+ * Read next: example-hooks.ts; solution-imports.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -14,7 +14,7 @@ import {patchRequire} from '../../host/loader-patches.js';
 import {completeTimers} from '../../host/globals/sinon-timers';
 import type {Subject} from '../../scenario/subject';
 import {isLabExample} from './lab-examples';
-import {findSolutionFile} from '../mocha/solution-imports';
+import {findSolutionFile} from './solution-imports';
 
 type Load = (request: string) => object;
 

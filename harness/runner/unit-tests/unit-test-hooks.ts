@@ -1,12 +1,12 @@
 /**
  * Collects mocha's root hooks for unit tests: the student's own, and the labs' examples.
  *
- * Read next: unit-test-limits.ts; example-hooks.ts; mocha/file-hooks.ts.
+ * Read next: unit-test-limits.ts; example-hooks.ts; file-hooks.ts.
  */
 import type {Subject} from '../../scenario/subject';
 import {computedOnce} from '../../system/computed-once';
 import {ExampleHooks} from './example-hooks';
-import {leadSolutionImports} from '../mocha/solution-imports';
+import {leadSolutionImports} from './solution-imports';
 import {limitUnitTests} from './unit-test-limits';
 
 interface HookOptions {
@@ -44,8 +44,8 @@ const watchFileHooks = computedOnce((): true => {
   return true;
 });
 
-function loadFileHooks(): typeof import('../mocha/file-hooks') {
-  return require('../mocha/file-hooks') as typeof import('../mocha/file-hooks');
+function loadFileHooks(): typeof import('./file-hooks') {
+  return require('./file-hooks') as typeof import('./file-hooks');
 }
 
 /** Call this before mocha loads any file. */

@@ -127,8 +127,8 @@ function beginRun(this: Mocha.Context): void {
 function noteNestedTests(test: Mocha.Test, suite: Mocha.Suite, countBefore: number): void {
   const added = suite.tests.slice(countBefore);
   if (added.length === 0 || added.some(isDeclaredLate)) return;
-  const {describeNestedTests} = require('../mocha/nested-tests') as
-    typeof import('../mocha/nested-tests');
+  const {describeNestedTests} = require('./nested-tests') as
+    typeof import('./nested-tests');
   process.stderr.write(`${describeNestedTests(test, suite, countBefore)}\n`);
 }
 

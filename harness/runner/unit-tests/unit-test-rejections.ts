@@ -3,12 +3,12 @@
  *
  * Promises: a box's rejection stays the box's. While a test of the kit runs, this file takes none
  * at all. During a lab's scenario it takes them only if a unit test's work is still pending.
- * Read next: unawaited-promises.ts; host/globals/rejections.ts; unit-test-limits.ts, which calls
+ * Read next: unawaited-promises.ts; host/rejections.ts; unit-test-limits.ts, which calls
  * this.
  */
 import path from 'node:path';
 import {root} from '../../host/register.js';
-import {rejections} from '../../host/globals/rejections';
+import {rejections} from '../../host/rejections';
 import {labNumbered} from '../../scenario/labs';
 import type {TestWithResult} from '../../scenario/mocha-bridge';
 import {listActiveWork, SHORT_WORK} from './active-work';

@@ -4,9 +4,9 @@
  * Promises: the work that a body leaves is over before the run ends, so its error has the run's
  * test and seed. A rejection does not say where it came from, so two such scenarios must not run
  * at the same time (`inTurn`).
- * Read next: test-timers.ts; host/globals/rejections.ts; rig.ts, which calls this.
+ * Read next: test-timers.ts; host/rejections.ts; rig.ts, which calls this.
  */
-import {rejections} from '../../host/globals/rejections';
+import {rejections} from '../../host/rejections';
 import {eventLoop} from '../../host/surroundings';
 import {computedOnce} from '../../system/computed-once';
 import type {ScenarioDefinition, Scene} from '../definition';

@@ -7,7 +7,7 @@
  * Read next: program-host.ts.
  */
 import type {ChildProcess} from 'node:child_process';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {ProgramDied} from '../../host/box';
 import type {DeathCause} from '../../host/box';
 import {Deadline} from '../../host/process/deadline';

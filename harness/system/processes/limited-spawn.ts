@@ -3,7 +3,7 @@
  *
  * A blocked thread cannot notice that the machine sleeps, and `spawnSync` counts that time. So a
  * program that runs out of time gets a second try. It must be safe to repeat.
- * Read next: ../../host/awake-clock.ts, for all callers that can wait without blocking.
+ * Read next: ../../host/limits/awake-clock.ts, for all callers that can wait without blocking.
  */
 import {spawnSync} from 'node:child_process';
 import type {SpawnSyncOptions, SpawnSyncReturns} from 'node:child_process';

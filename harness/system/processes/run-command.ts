@@ -7,7 +7,7 @@
  */
 import {spawn} from 'node:child_process';
 import path from 'node:path';
-import {startLimit} from '../../host/awake-clock';
+import {startLimit} from '../../host/limits/awake-clock';
 import {IN_GROUP, endGroup} from './process-group';
 
 export interface Ran {

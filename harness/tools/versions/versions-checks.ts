@@ -44,7 +44,7 @@ export type Sampled = Pick<Grade, 'sandbox' | 'points'> & {readonly by: string} 
 
 const FLOTILLA = 'harness/cli/flotilla.js';
 const MOCHA = path.relative(root, require.resolve('mocha/bin/mocha.js'));
-const GUEST_START = 'tests/kit/grade/sandbox/guest-start.long.spec.ts';
+const GUEST_START = 'tests/kit/host/process/guest-start.long.spec.ts';
 /** Only what hangs takes so long. */
 const MINUTES_MOST = 15;
 const LINES_SHOWN = 25;

@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {sourceOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
-import {LAB_FILES} from '../../runner/submission/file-rule';
+import {LAB_FILES} from '../../scenario/course/file-rule';
 import {withAddedFiles} from '../../system/source-names';
 import {withSwitches} from './own-lines';
 import type {OwnFunction, OwnLine, SwitchedFile} from './own-lines';

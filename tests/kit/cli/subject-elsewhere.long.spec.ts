@@ -49,7 +49,7 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
 ];
 /** These commands read stdin or start programs that print, so each needs its own process. */
 const ALONE = /^(play|quiz|hunt|coverage|run|mapreduce|mutants|hand-in) /;
-/** tests/kit/extras/real-cluster/cluster-check.long.spec.ts starts it with such a folder. */
+/** tests/kit/extras/real-cluster/check/cluster-check.long.spec.ts starts it with such a folder. */
 const TESTED_ELSEWHERE = ['cluster'];
 
 describe('code in a folder outside the kit', () => {

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Standing} from '../../../harness/feedback/progress/standing';
-import {readHistory} from '../../../harness/runner/experiments/function-history';
+import {readHistory} from '../../../harness/runner/function-history';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {copyOf, edit} from '../cli/run-flotilla';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {spawn} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {GAP_MS_MAX, TICK_MS} from '../../../harness/host/awake-clock';
+import {GAP_MS_MAX, TICK_MS} from '../../../harness/host/limits/awake-clock';
 import {root} from '../../../harness/host/register.js';
 import {isHalted, processesBelow} from '../../../harness/system/processes/process-tree';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

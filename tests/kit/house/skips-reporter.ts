@@ -1,6 +1,6 @@
 /** Mocha's usual report, followed by a line for each skipped test. .ci/full-size reads those. */
 import Mocha from 'mocha';
-import type {FlotillaTest} from '../../../harness/feedback/report/mocha-reporter';
+import type {FlotillaTest} from '../../../harness/runner/mocha/mocha-reporter';
 
 class SkipsReporter extends Mocha.reporters.Spec {
   constructor(runner: Mocha.Runner, options: Mocha.MochaOptions) {

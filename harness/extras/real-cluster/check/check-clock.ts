@@ -1,10 +1,10 @@
 /**
  * The time by which a real cluster's checks wait. It stands still while the laptop sleeps.
  *
- * Read next: host/awake-clock.ts.
+ * Read next: host/limits/awake-clock.ts.
  */
 import {setTimeout as wait} from 'node:timers/promises';
-import {AwakeClock} from '../../../host/awake-clock';
+import {AwakeClock} from '../../../host/limits/awake-clock';
 
 const LOOK_EVERY_MS = 10;
 

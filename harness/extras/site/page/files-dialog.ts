@@ -6,7 +6,7 @@
 import {
   button, closeDialog, makeTag, reportFailure, showDialog,
 } from '../../../tutor/player/page/elements';
-import {whyNameIsUngraded, whyRefused} from '../../../runner/submission/names-and-sizes';
+import {whyNameIsUngraded, whyRefused} from '../../../scenario/course/names-and-sizes';
 import type {StartData} from '../site-data';
 import {SKELETON} from './editor';
 import type {Editor} from './editor';

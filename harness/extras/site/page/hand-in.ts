@@ -6,7 +6,7 @@
  */
 import {utf8ToBytes} from '@noble/hashes/utils.js';
 import {button, makeTag, paragraph, showDialog} from '../../../tutor/player/page/elements';
-import {whyNameIsUngraded, whyRefused} from '../../../runner/submission/names-and-sizes';
+import {whyNameIsUngraded, whyRefused} from '../../../scenario/course/names-and-sizes';
 import {checksumOf, zipHandIn} from '../../../runner/submission/zip-format';
 import {counted} from '../../../world/text-layout';
 import {digestEntries} from '../engine/backup-format';

@@ -3,7 +3,7 @@
  *
  * A name on a platform leads to a student only once the journal has the run, so a copy gets it.
  * Promises: nothing is written.
- * Read next: items/download-doubts.ts; timed-absences.ts.
+ * Read next: download-doubts.ts; timed-absences.ts.
  */
 import {computedOnce} from '../../../system/computed-once';
 import {listOf, runLineOf} from '../../grading/run-line';

@@ -42,8 +42,8 @@ import {actInWords} from '../act-words';
 import {describeUnrecorded} from './unrecorded-text';
 import {findTimeItems, notesOnExcess} from '../items/course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
-import {wholeLab} from '../grade/grade-options';
-import {findUnfinished, recordOnce} from './unfinished-acts';
+import {wholeLab} from '../grade-options';
+import {findUnfinished, recordOnce} from '../unfinished-acts';
 
 export interface AdjustRequest {
   /** A student, a team, or a CSV file with a line for each. */

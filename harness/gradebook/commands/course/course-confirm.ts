@@ -19,14 +19,14 @@ import {pointsByStudent} from '../../points/point-changes';
 import {REOPENED_ROW} from '../../reports/formats/moodle-states';
 import type {Item} from '../../reports/items/item';
 import {areReportsBehind} from '../../reports/writing/report-stamp';
-import {readUploadNote, WORKSHEET_FILE} from '../../reports/upload-note';
+import {readUploadNote, WORKSHEET_FILE} from '../../reports/writing/upload-note';
 import {actInWords} from '../act-words';
 import {setUpLabReporting} from './course-report';
 import {CourseChange, findAllItems} from './course-reports';
 import type {Reporting} from '../grade/grade-reporting';
 import {movesSince} from '../moved-elsewhere';
 import type {Scope} from '../moved-elsewhere';
-import {recordOnce} from './unfinished-acts';
+import {recordOnce} from '../unfinished-acts';
 
 export async function courseConfirmCommand(
   codes: readonly string[], options: CourseOption,

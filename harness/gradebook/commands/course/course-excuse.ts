@@ -16,8 +16,8 @@ import {findActExcuses} from '../../points/reach';
 import {actInWords} from '../act-words';
 import {findAllInClass} from './course-adjust';
 import {CourseChange} from './course-reports';
-import {wholeLab} from '../grade/grade-options';
-import {findUnfinished, recordOnce} from './unfinished-acts';
+import {wholeLab} from '../grade-options';
+import {findUnfinished, recordOnce} from '../unfinished-acts';
 
 export interface ExcuseRequest {
   /** A student or a team. */

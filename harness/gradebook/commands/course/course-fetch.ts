@@ -16,7 +16,7 @@ import {findAssignment} from '../../moodle/assignment';
 import {fetchDownload} from '../../moodle/download';
 import {connect} from '../../moodle/site';
 import type {GradeRequest} from './course-grade';
-import {labsAsked} from '../grade/grade-options';
+import {labsAsked} from '../grade-options';
 
 /** Calls `grade` with the whole request, and returns its exit code. @throws WrongUse */
 export async function withFetchedDownload(

@@ -33,7 +33,7 @@ import {actInWords} from '../act-words';
 import {notesOnExcess} from '../items/course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import type {Scope} from '../moved-elsewhere';
-import {adviseOnFailure} from './unfinished-acts';
+import {adviseOnFailure} from '../unfinished-acts';
 
 const WORKBOOK_ENDINGS = ['.xlsx', '.ods', '.numbers', '.xls', '.txt'];
 const UNREAD_TOLD_MAX = 10;

@@ -49,7 +49,7 @@ import {naming} from '../../people/name-list';
 import {dueDateFrom} from './course-adjust';
 import {CourseChange} from './course-reports';
 import {offerLogin} from './course-token';
-import {wholeLab} from '../grade/grade-options';
+import {wholeLab} from '../grade-options';
 import {readMoodleSetup, WITHOUT_LOGIN} from './moodle-setup';
 import type {MoodleSetup} from './moodle-setup';
 

@@ -19,7 +19,7 @@ import {pairStudents, pointsByStudent} from '../../points/point-changes';
 import type {StudentPoints} from '../../points/point-changes';
 import {areReportsBehind, listForgets} from '../../reports/writing/report-stamp';
 import {CourseChange, reportingOptionsFor} from './course-reports';
-import {wholeLab} from '../grade/grade-options';
+import {wholeLab} from '../grade-options';
 import {setUpReporting} from '../grade/grade-reporting';
 import {LiveCourse} from '../open/live-course';
 import {MarkingServer} from '../open/marking-server';

@@ -11,7 +11,7 @@ import {OwnPages} from '../../../handout/pages/own-pages';
 import {OwnSkeleton} from '../../../handout/own-skeleton';
 import {listReleases} from '../../../handout/releases';
 import {WrongUse} from '../../../system/wrong-use';
-import {notesOnOffsets} from '../grade/grade-options';
+import {notesOnOffsets} from '../grade-options';
 import {handOut} from '../handout/handout';
 import type {HandoutOptions} from '../handout/handout';
 import {writeCourseRelease} from '../handout/release-words';

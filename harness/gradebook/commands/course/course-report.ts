@@ -17,7 +17,7 @@ import {areReportsBehind, hasStamp} from '../../reports/writing/report-stamp';
 import {notesOnClass} from '../items/course-notes';
 import {CourseChange, reportingOptionsFor} from './course-reports';
 import {recordFreshWorksheet, refuseOtherAssignment} from './fresh-worksheet';
-import {labsAsked} from '../grade/grade-options';
+import {labsAsked} from '../grade-options';
 import {report} from '../grade/grade-report';
 import {setUpReporting} from '../grade/grade-reporting';
 import type {Reporting} from '../grade/grade-reporting';

@@ -23,7 +23,7 @@ import {worthOf} from '../../../grade/model/policy';
 import type {ClassGrades} from '../../points/class-grades';
 import {writeWhole} from '../../reports/writing/whole-files';
 import {REPORTS} from '../../reports/writing/report-files';
-import {wholeLab} from '../grade/grade-options';
+import {wholeLab} from '../grade-options';
 
 export interface SheetOptions {
   readonly section?: string;

@@ -34,9 +34,9 @@ import {areReportsBehind} from '../../reports/writing/report-stamp';
 import {retryWhileInUse} from '../../reports/writing/reports-lock';
 import {refuseUngraded, reportCourse} from './course-report';
 import {findAllItems, reportedCourse} from './course-reports';
-import {labsAsked} from '../grade/grade-options';
+import {labsAsked} from '../grade-options';
 import {writeTakeOver} from '../items/others-marks';
-import {isConfirmed} from '../grade/run-checks';
+import {isConfirmed} from '../run-checks';
 
 interface UploadOptions extends CourseOption {
   readonly dryRun?: boolean;

@@ -22,9 +22,9 @@ import {findAllInClass} from './course-adjust';
 import {pointsByStudent} from '../../points/point-changes';
 import {CourseChange} from './course-reports';
 import {listGiven, listLacking} from '../items/download-findings';
-import {wholeLab} from '../grade/grade-options';
+import {wholeLab} from '../grade-options';
 import type {Setup} from '../grade/grade-setup';
-import {recordOnce} from './unfinished-acts';
+import {recordOnce} from '../unfinished-acts';
 
 export interface WithdrawRequest {
   readonly student: string;

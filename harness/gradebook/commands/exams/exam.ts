@@ -24,7 +24,7 @@ import {choose} from '../../../handout/choice';
 import {counted} from '../../../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from '../class-named';
 import {refuseIgnoredOptions} from './command-uses';
-import {fileNamesAsked} from '../grade/grade-options';
+import {fileNamesAsked} from '../grade-options';
 import {leave, print} from '../../../cli/leave';
 import {wholeNumber} from '../../../cli/options';
 import {checkPointsFolder} from './points-folder';

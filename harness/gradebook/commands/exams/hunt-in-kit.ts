@@ -15,7 +15,7 @@ import type {Lab} from '../../../scenario/labs';
 import {counted} from '../../../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from '../class-named';
 import {refuseIgnoredOptions} from './command-uses';
-import {fileNamesAsked} from '../grade/grade-options';
+import {fileNamesAsked} from '../grade-options';
 import {huntAmong, labToHunt} from '../../../tutor/hunt/hunt-command';
 import type {HuntCommandOptions} from '../../../tutor/hunt/hunt-command';
 import {leave, print} from '../../../cli/leave';

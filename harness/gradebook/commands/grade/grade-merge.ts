@@ -25,7 +25,7 @@ import {turnsRuleOn} from '../../../scenario/course/default-rules';
 import {counted} from '../../../world/text-layout';
 import {FolderInUse} from '../../../system/folder-lock';
 import {refuseLostPoints} from '../items/extra-notes';
-import {labsAsked, policyAsked, policyEditedSince} from './grade-options';
+import {labsAsked, policyAsked, policyEditedSince} from '../grade-options';
 import {findOpenDoubts, report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
@@ -43,7 +43,7 @@ import {addAbsentMembers} from '../../upkeep/absent-members';
 import {journalFilesOf, merge} from '../../upkeep/merge';
 import type {Merged} from '../../upkeep/merge';
 import {gatherInto} from '../../upkeep/one-journal';
-import {adviseOnFailure} from '../course/unfinished-acts';
+import {adviseOnFailure} from '../unfinished-acts';
 
 export interface MergeCommandOptions extends ReportingOptions, TimeFlags {
   readonly policy?: string;

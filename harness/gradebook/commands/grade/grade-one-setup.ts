@@ -18,7 +18,7 @@ import {readSettings, RESERVE_SECONDS} from '../../reports/formats/gradescope/se
 import type {AutograderSettings} from '../../reports/formats/gradescope/settings';
 import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
-import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-options';
+import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from '../grade-options';
 import {wholeNumber} from '../../../cli/options';
 import {whoIsWho} from '../../people/who-is-who';
 import type {Sources, WhoIsWho} from '../../people/who-is-who';

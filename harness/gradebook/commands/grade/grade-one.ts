@@ -9,7 +9,7 @@
  * Read next: grade-one-setup.ts; reports/formats/formats.ts.
  */
 import fs from 'node:fs';
-import {startLimit} from '../../../host/awake-clock';
+import {startLimit} from '../../../host/limits/awake-clock';
 import type {OneReport} from '../../reports/formats/formats';
 import {listMissingFileSentences} from '../../reports/missing-file-words';
 import {pastedCodeLines} from '../../reports/pasted-code';

@@ -9,7 +9,7 @@ import {shellOption} from '../../../system/shell-option';
 import {WrongUse} from '../../../system/wrong-use';
 import {keptFolderWithin, readKeptFiles} from '../../journal/kept-files';
 import {classGradesInFolder} from '../../points/class-grades';
-import {policyHere} from './grade-options';
+import {policyHere} from '../grade-options';
 import {gradeLabel} from '../replay-choice';
 import {replayStudent} from '../student-replay';
 import type {ReplayRequest} from '../student-replay';

@@ -28,7 +28,7 @@ import {findUploadItems} from '../items/gradebook-items';
 import {findCommonItems, findResultItems, findUngraded} from '../items/result-items';
 import {adviseWithoutCourse} from '../upload-advice';
 import {findUploadFiles} from '../upload-files';
-import {OPEN_SEEDS} from './grade-options';
+import {OPEN_SEEDS} from '../grade-options';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../../people/name-list';
 import {compare} from '../../reports/compare';

@@ -17,7 +17,7 @@ import {keptFolderWithin, readKeptFiles} from '../../journal/kept-files';
 import {ALWAYS, REPORT_MAKERS} from '../../reports/reports';
 import {chooseLook} from '../../../feedback/report/look';
 import type {Look} from '../../../feedback/report/look';
-import {wholeLab} from './grade-options';
+import {wholeLab} from '../grade-options';
 import {checkResultsFolder} from './results-folder';
 import {returnToOwnerAtExit} from '../../../system/folder-owner';
 import {WrongUse} from '../../../system/wrong-use';

@@ -32,7 +32,7 @@ import type {Member} from '../../journal/journal';
 import type {ClassOptions} from '../../grading/grade-class';
 import {tidy} from '../../../feedback/report/look';
 import {fittingPattern, notesOnFolder, submissionsNamed} from '../class-named';
-import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
+import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from '../grade-options';
 import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList, naming} from '../../people/name-list';

@@ -35,8 +35,8 @@ import type {ReportingOptions} from './grade-reporting';
 import {movesSince} from '../moved-elsewhere';
 import {notesOnRules} from '../items/rules-items';
 import type {Scope} from '../moved-elsewhere';
-import {isAtTerminal, isConfirmed} from './run-checks';
-import {adviseOnFailure, recordOnce} from '../course/unfinished-acts';
+import {isAtTerminal, isConfirmed} from '../run-checks';
+import {adviseOnFailure, recordOnce} from '../unfinished-acts';
 
 /** A course, or a plain folder of results. */
 export interface Results {

@@ -31,7 +31,7 @@ import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from '../moved-elsewhere';
 import {notesOnRules} from '../items/rules-items';
-import {checkRun} from './run-checks';
+import {checkRun} from '../run-checks';
 import {TourTable, tourEnding, tourIntroduction} from './sample-tour';
 import {definedFields} from '../../../host/json';
 import {tidy} from '../../../feedback/report/look';
@@ -40,7 +40,7 @@ import {leave, print} from '../../../cli/leave';
 import {nameList} from '../../people/name-list';
 import {WrongUse} from '../../../system/wrong-use';
 import {labsWorthPoints} from '../../grading/run-line';
-import {adviseOnFailure} from '../course/unfinished-acts';
+import {adviseOnFailure} from '../unfinished-acts';
 import {withDownloadWarnings} from '../items/download-warnings';
 
 /** A step that cannot be cut short, such as a trial build, gets this long after a signal. */

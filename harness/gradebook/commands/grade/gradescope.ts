@@ -14,7 +14,7 @@ import {describeInstallation, gradedLanguages} from '../../../grade/sandbox/lang
 import {counted} from '../../../world/text-layout';
 import {
   courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
-} from './grade-options';
+} from '../grade-options';
 import {leave, print} from '../../../cli/leave';
 import {wholeNumber} from '../../../cli/options';
 import type {ConfinementFlags} from '../sandbox-options';

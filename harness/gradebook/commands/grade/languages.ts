@@ -3,7 +3,7 @@ import {leave, print} from '../../../cli/leave';
 import {gradedLanguages, packagesOf, tryLanguages} from '../../../grade/sandbox/language-trial';
 import {allLabs} from '../../../scenario/labs';
 import {settingsFrom} from './grade-one-setup';
-import {courseFileAround, policyAsked} from './grade-options';
+import {courseFileAround, policyAsked} from '../grade-options';
 
 interface LanguagesOptions {
   readonly policy?: string;

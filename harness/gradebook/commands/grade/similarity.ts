@@ -17,7 +17,7 @@ import {refuseInputAsOutput} from '../../../system/others-files';
 import {WrongUse} from '../../../system/wrong-use';
 import {submissionsIn} from '../../../grade/intake/class-folder';
 import {submissionsNamed} from '../class-named';
-import {fileNamesAsked} from './grade-options';
+import {fileNamesAsked} from '../grade-options';
 
 export interface SimilarityCommandOptions {
   readonly past?: readonly string[];

@@ -23,7 +23,7 @@ import type {FileNews, SkeletonFunction} from '../../../handout/skeleton-news';
 import type {Policy} from '../../../grade/model/policy';
 import {nameList, naming} from '../../people/name-list';
 import {findTypeErrors, gradeGivenCode} from './given-points';
-import {isAtTerminal, isConfirmed} from '../grade/run-checks';
+import {isAtTerminal, isConfirmed} from '../run-checks';
 
 interface Giving {
   readonly skeleton: OwnSkeleton;

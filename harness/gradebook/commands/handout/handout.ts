@@ -32,7 +32,7 @@ import {refuseEarlySolutions, writeLabsForHunts} from './early-solutions';
 import type {Releasing} from './early-solutions';
 import {refuseFilledSkeleton} from './filled-skeleton';
 import {confirmGivenCode, notesOnOwnSkeleton} from './given-code';
-import {policyForCopy} from '../grade/grade-options';
+import {policyForCopy} from '../grade-options';
 import {checkReleasedText, notesOnOwnPages} from './release-text';
 import {writeHandout} from './release-words';
 import {releasedVersions} from './unreleased';

@@ -2,7 +2,7 @@
  * Records the warnings that only a grading can give, because they are about its download.
  *
  * Promises: they stay until that grading is undone, or the lab's download is graded again.
- * Read next: journal/doubts.ts; download-doubts.ts.
+ * Read next: journal/doubts.ts; course/download-doubts.ts.
  */
 import crypto from 'node:crypto';
 import {isDeepStrictEqual} from 'node:util';
@@ -38,7 +38,7 @@ import {
   joinedItem, listingItem, offerConfirmation, unlessConfirmed,
 } from '../../reports/items/make';
 import type {Setup} from '../grade/grade-setup';
-import type {DoubtAboutTests} from '../grade/run-checks';
+import type {DoubtAboutTests} from '../run-checks';
 import {nameLabs} from '../upload-files';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;

@@ -2,14 +2,14 @@
  * The items of the files for upload: gradebooks, Moodle's worksheet and feedback.zip.
  *
  * The gradebooks are filled in once more, in memory, to hear their warnings. The worksheet is not
- * kept, so its warnings come from reports/upload-note.ts.
+ * kept, so its warnings come from reports/writing/upload-note.ts.
  * Read next: course/course-reports.ts; reports/formats/upload.ts.
  */
 import {findAskedLabs} from '../../journal/given';
 import {columnsOfClass} from '../../../grade/model/extras';
 import type {ClassGrades} from '../../points/class-grades';
 import {isSettled, toItem} from '../../points/confirmations';
-import {findCanvasWork} from '../../reports/canvas-work';
+import {findCanvasWork} from '../../reports/formats/canvas-work';
 import {chooseAnswered} from '../../reports/formats/feedback-zip';
 import type {ReportContext} from '../../reports/formats/report-maker';
 import {namedLabs} from '../../reports/items/item';
@@ -18,8 +18,8 @@ import {confirmationsOf, listingItem} from '../../reports/items/make';
 import {findUploadCode} from '../../reports/items/upload-code';
 import {findUploads, listLatestLabs} from '../../reports/lab-downloads';
 import {ReportMemory} from '../../reports/report-memory';
-import {readUploadNote, WORKSHEET_FILE} from '../../reports/upload-note';
-import type {UploadNote} from '../../reports/upload-note';
+import {readUploadNote, WORKSHEET_FILE} from '../../reports/writing/upload-note';
+import type {UploadNote} from '../../reports/writing/upload-note';
 import type {Reporting} from '../grade/grade-reporting';
 import {findNewerSubmissions} from './newer-submissions';
 import {usesWorksheet} from '../upload-files';

@@ -6,7 +6,7 @@
  * Read next: grading/earlier-attempts.ts, which has that work graded; guess-items.ts.
  */
 import {checksumOf} from '../../../runner/submission/checksum';
-import {isProgramFile} from '../../../runner/submission/file-rule';
+import {isProgramFile} from '../../../scenario/course/file-rule';
 import type {HandIn} from '../../journal/hand-ins';
 import type {ClassGrades} from '../../points/class-grades';
 import {canConfirm} from '../../points/confirmations';

@@ -3,7 +3,7 @@
  *
  * Promises: a column in which the kit has never had points is not written, even for an excuse,
  * because its empty cells would clear the marks that were set since the export.
- * Read next: cells.ts, which decides each cell; ../canvas-labs.ts; canvas-doubts.ts.
+ * Read next: cells.ts, which decides each cell; canvas-labs.ts; canvas-doubts.ts.
  */
 import {allLabs} from '../../../scenario/labs';
 import type {Grade} from '../../../grade/model/grade';

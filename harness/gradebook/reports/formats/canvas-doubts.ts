@@ -3,7 +3,7 @@
  *
  * Promises: no points change. A setting of Canvas holds for a whole assignment, so one confirmation
  * settles a doubt about it for the lab.
- * Read next: canvas-column.ts, which fills the cells; ../canvas-work.ts.
+ * Read next: canvas-column.ts, which fills the cells; canvas-work.ts.
  */
 import type {Item, Subject} from '../items/item';
 import type {ItemKind} from '../items/kinds';

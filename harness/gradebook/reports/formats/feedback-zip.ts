@@ -21,7 +21,7 @@ import {fileNamesOf} from '../html/file-names';
 import {assignmentPage, feedbackFile, studentPage} from '../html/html-report';
 import {ALL_LABS} from '../items/item';
 import type {FileItem} from '../items/item';
-import {findSharedPart, listPersonalParts} from '../shared-feedback';
+import {findSharedPart, listPersonalParts} from './shared-feedback';
 import {summarizeCells} from './file-items';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';

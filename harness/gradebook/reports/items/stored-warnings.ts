@@ -2,7 +2,7 @@
  * Reads the worksheet's warnings as kits before 0.13.0 stored them in .answers.json.
  *
  * Promises: each keeps its code, and what a confirmation of it stores.
- * Read next: reports/upload-note.ts.
+ * Read next: writing/upload-note.ts.
  */
 import {ALL_LABS} from './item';
 import type {Item} from './item';

@@ -1,7 +1,7 @@
 /**
  * Which files of what was handed in are graded, and which are passed over.
  *
- * Promises: the rule of submissions (submission/file-rule.ts) says what is taken, all from one
+ * Promises: the rule of submissions (scenario/course/file-rule.ts) says what is taken, all from one
  * folder: a `skeleton` if there is one, the outermost with files of the labs if not.
  * A file whose name is nearly a lab's is taken for it where the lab's own name is missing.
  * A lab's own tests count beside its files, too: who uploads single files has no folder `tests`.
@@ -13,7 +13,7 @@
 import {RECEIPT_FILE} from '../checksum';
 import {
   GRADED_FOLDERS, PROGRAM_FOLDERS, isInWarmUp, isProgramFile, splitPath, whyPassedOver, whyRefused,
-} from '../file-rule';
+} from '../../../scenario/course/file-rule';
 import {cut, escapeControls} from '../../../world/text-layout';
 import {isProgramSource} from '../../../system/source-names';
 import {isSkipped} from './file-tree';

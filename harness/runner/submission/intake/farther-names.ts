@@ -7,7 +7,7 @@
  * person is told.
  * Read next: lab-names.ts, which finds them.
  */
-import {splitPath} from '../file-rule';
+import {splitPath} from '../../../scenario/course/file-rule';
 import {shownName} from './choose';
 import type {HandedIn} from './file-tree';
 import type {NamedFiles} from './imported-names';

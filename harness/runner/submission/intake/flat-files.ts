@@ -7,7 +7,7 @@
  * Read next: taken.ts, which calls it; choose.ts, which finds the folder with the files.
  */
 import type {GradedTexts} from '../checksum';
-import {splitPath} from '../file-rule';
+import {splitPath} from '../../../scenario/course/file-rule';
 import {hasName, pathsImportedBy} from './imported-names';
 import type {NamedFiles} from './imported-names';
 import {electiveFileNamed} from './lab-names';

@@ -10,7 +10,9 @@
 import {path} from '../../../host/surroundings';
 import {parseImports} from '../../../host/loading/parsed-imports';
 import type {GradedTexts} from '../checksum';
-import {isProgramFile, LAB_FILES, splitPath, whyPassedOver} from '../file-rule';
+import {
+  isProgramFile, LAB_FILES, splitPath, whyPassedOver,
+} from '../../../scenario/course/file-rule';
 import {shownName} from './choose';
 import type {Choice} from './choose';
 import type {HandedIn} from './file-tree';

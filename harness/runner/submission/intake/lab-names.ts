@@ -6,7 +6,7 @@
  * way all are named for a person to look at. The order in an archive decides nothing.
  * Read next: near-names.ts; choose.ts, which takes files by their names.
  */
-import {splitPath} from '../file-rule';
+import {splitPath} from '../../../scenario/course/file-rule';
 import {isProgramSource} from '../../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';

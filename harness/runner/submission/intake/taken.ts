@@ -10,7 +10,7 @@ import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../check
 import type {GradedTexts} from '../checksum';
 import {
   FILE_BYTES_MOST, FILES_MOST, gradedText, isFileOfLab, isProgramFile, LAB_FILES, splitPath,
-} from '../file-rule';
+} from '../../../scenario/course/file-rule';
 import {choose} from './choose';
 import type {Choice, Hints} from './choose';
 import {isSkipped} from './file-tree';

@@ -6,7 +6,7 @@
  * Read next: choose.ts.
  */
 import {Buffer} from '../../../host/surroundings';
-import {FILE_BYTES_MOST} from '../file-rule';
+import {FILE_BYTES_MOST} from '../../../scenario/course/file-rule';
 import {ARCHIVE_ENTRIES_MOST, EntryCount, weighNested, weighUnpacked} from './file-tree';
 import type {HandedIn, FileTree} from './file-tree';
 import {isOfFiles, Refused, refusalFrom, UNREADABLE} from './refused';

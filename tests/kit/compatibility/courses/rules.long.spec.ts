@@ -20,7 +20,7 @@ import {CourseChange} from '../../../../harness/gradebook/commands/course/course
 import {
   forgetInCourse, undoInCourse,
 } from '../../../../harness/gradebook/commands/course/course-undo';
-import {policyHere} from '../../../../harness/gradebook/commands/grade/grade-options';
+import {policyHere} from '../../../../harness/gradebook/commands/grade-options';
 import {openCourse} from '../../../../harness/gradebook/course-folder/course';
 import {CourseJournal} from '../../../../harness/gradebook/course-folder/course-journal';
 import {RULES_VERSION} from '../../../../harness/gradebook/journal/former-rules';

@@ -1,13 +1,13 @@
 /**
  * A report suspects the functions that the student has worked on since the tests last passed.
  *
- * Read next: harness/runner/experiments/function-history.ts.
+ * Read next: harness/runner/function-history.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {readHistory} from '../../../../harness/runner/experiments/function-history';
+import {readHistory} from '../../../../harness/runner/function-history';
 import {ProgressStore} from '../../../../harness/runner/progress-store';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';

@@ -8,7 +8,7 @@ import {
 } from '../../../../harness/feedback/failure/code-quote';
 import {LabReport} from '../../../../harness/feedback/report/lab-report';
 import {PLAIN} from '../../../../harness/feedback/report/look';
-import {explainForMocha} from '../../../../harness/feedback/report/mocha-failure';
+import {explainForMocha} from '../../../../harness/runner/mocha/mocha-failure';
 import {ownCodeReader} from '../../../../harness/feedback/failure/own-code';
 import {renderError, stackWithQuote} from '../../../../harness/feedback/report/plain-test';
 import {findProblems} from '../../../../harness/feedback/report/problems';

@@ -75,8 +75,8 @@ describe('direct tests in the grader', () => {
   });
 
   it('are ignored if their search takes too long', async () => {
-    const clock = require('../../../../harness/host/awake-clock') as
-      typeof import('../../../../harness/host/awake-clock');
+    const clock = require('../../../../harness/host/limits/awake-clock') as
+      typeof import('../../../../harness/host/limits/awake-clock');
     // Other limits are a minute long too.
     const endsSearch = sinon.match((expire: unknown) => String(expire).includes('the search took'));
     const limit = sinon.stub(clock, 'startLimit').callThrough()

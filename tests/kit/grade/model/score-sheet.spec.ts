@@ -12,7 +12,7 @@ import {gradeTable} from '../../../../harness/gradebook/reports/grade-table';
 import {labArithmetic} from '../../../../harness/gradebook/reports/html/student/lab-points';
 import {totalTab} from '../../../../harness/gradebook/reports/html/student/total-tab';
 import {findSharedPart, listPersonalParts}
-  from '../../../../harness/gradebook/reports/shared-feedback';
+  from '../../../../harness/gradebook/reports/formats/shared-feedback';
 import {html} from '../../../../harness/feedback/report/markup';
 import {bySize} from '../../full-size';
 import {PLAIN_TERM, anyTerm, gradeTerm} from './drawn-terms';

@@ -4,7 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {doubtsAboutOwnTests} from '../../../../harness/gradebook/commands/grade/run-checks';
+import {doubtsAboutOwnTests} from '../../../../harness/gradebook/commands/run-checks';
 import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {shortGrading} from '../grading/short-grading';

@@ -9,7 +9,7 @@ import {currentGrades} from '../../../../harness/gradebook/course-folder/course-
 import {gradeClass} from '../../../../harness/gradebook/grading/grade-class';
 import {feedbackOf} from '../../../../harness/gradebook/reports/feedback';
 import {fileNamesOf} from '../../../../harness/gradebook/reports/html/file-names';
-import {findSharedPart} from '../../../../harness/gradebook/reports/shared-feedback';
+import {findSharedPart} from '../../../../harness/gradebook/reports/formats/shared-feedback';
 import {tabOf, textOf} from './html/made-pages';
 import {gradeHardTerm, gradeUploads, makeHardCourse} from './hard-grades';
 import {fakePool, handedInOn, printedBy, tickOnEachLook} from '../trials/trial-course';

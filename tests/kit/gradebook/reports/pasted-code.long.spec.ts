@@ -14,7 +14,7 @@ import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {pagesOf, textOf} from './html/made-pages';
 import {foundLab, foundLine, madeRun, standingFrom} from '../grading/made-grades';
-import {DISGUISES, isListed} from '../../handout/pasted-disguises';
+import {DISGUISES, isListed} from '../../handout/pasted/pasted-disguises';
 
 const SHIPPED =
   require('../../../../harness/handout/pasted/shipped-builds.json') as

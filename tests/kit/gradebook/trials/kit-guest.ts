@@ -68,8 +68,8 @@ function useFakeWorker(turn: Turn): void {
 }
 
 function useFakeTerminal(turn: Turn): void {
-  const checks = load<typeof import('../../../../harness/gradebook/commands/grade/run-checks')>(
-    'harness/gradebook/commands/grade/run-checks');
+  const checks = load<typeof import('../../../../harness/gradebook/commands/run-checks')>(
+    'harness/gradebook/commands/run-checks');
   sinon.replace(checks, 'isAtTerminal', () => turn.answer !== undefined);
   sinon.replace(checks, 'isConfirmed', () => Promise.resolve(turn.answer === 'yes'));
 }

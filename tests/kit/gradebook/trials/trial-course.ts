@@ -31,7 +31,7 @@ import {labFilesOf} from '../../../../harness/grade/model/lab-files';
 import {runDigestOf} from '../../../../harness/grade/model/policy';
 import {classGradesInFolder} from '../../../../harness/gradebook/points/class-grades';
 import {canvas} from '../../../../harness/gradebook/reports/formats/canvas';
-import {readUploadNote} from '../../../../harness/gradebook/reports/upload-note';
+import {readUploadNote} from '../../../../harness/gradebook/reports/writing/upload-note';
 import {checksumOf} from '../../../../harness/runner/submission/checksum';
 import type {GradedTexts} from '../../../../harness/runner/submission/checksum';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';

@@ -31,7 +31,7 @@ export const KINDS = {
   builds: {
     holds: 'the builds of the reference that the grader recognises in a submission',
     files: ['harness/handout/pasted/shipped-builds.json'],
-    specs: ['handout/shipped-builds.long.spec.ts'],
+    specs: ['handout/pasted/shipped-builds.long.spec.ts'],
   },
   book: {
     holds: 'the book\'s contents, its list of questions, and the last line of each page',
@@ -64,7 +64,7 @@ export const KINDS = {
     specs: [
       'feedback/report/lab-report.spec.ts', 'feedback/failure/render-failure.spec.ts',
       'feedback/failure/trace-columns.spec.ts',
-      'feedback/report/short-runs.long.spec.ts', 'linearizability/explain.spec.ts',
+      'feedback/failure/short-runs.long.spec.ts', 'linearizability/explain.spec.ts',
       'tutor/play/model/demonstrations.long.spec.ts',
     ],
   },

@@ -11,7 +11,7 @@ import {
   allCourseTests, publicCourseTests,
 } from '../../../../harness/handout/course-test-files';
 import {writeFiles} from '../../../../harness/handout/write-copy';
-import {labsAsked} from '../../../../harness/gradebook/commands/grade/grade-options';
+import {labsAsked} from '../../../../harness/gradebook/commands/grade-options';
 import {readPolicy} from '../../../../harness/gradebook/inputs/policy-file';
 import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import {courseTestsFolder, useCourseTests} from '../../../../harness/scenario/course/course-tests';

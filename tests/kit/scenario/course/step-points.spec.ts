@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {policyForCopy} from '../../../../harness/gradebook/commands/grade/grade-options';
+import {policyForCopy} from '../../../../harness/gradebook/commands/grade-options';
 import {carriedChoice} from '../../../../harness/handout/carried-choice';
 import {choose, scoringOf} from '../../../../harness/handout/choice';
 import type {Choice} from '../../../../harness/handout/choice';

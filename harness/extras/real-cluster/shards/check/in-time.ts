@@ -2,7 +2,7 @@
  * Waits that end: on a busy machine, or with code that never answers, one line says what did not
  * come.
  */
-import {startLimit} from '../../../../host/awake-clock';
+import {startLimit} from '../../../../host/limits/awake-clock';
 import {within} from '../../check/check-clock';
 
 /** Something did not happen in time. It may be the machine's fault. */

@@ -5,7 +5,7 @@
  */
 import type {Print} from '../../../../host/box';
 import {InProcessHost} from '../../../../host/in-process-host';
-import {printedText} from '../../../../feedback/failure/print-lines';
+import {printedText} from '../../../../feedback/report/print-lines';
 import type {ScenarioResult} from '../../../../scenario/outcome';
 import {output} from '../worker-output';
 import type {PrintedLine} from './console-messages';

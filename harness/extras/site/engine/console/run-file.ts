@@ -8,7 +8,7 @@ import {Buffer, kitModules} from '../../../../host/surroundings';
 import {RunningProgram} from '../../../../host/loading/top-level-await';
 import {ownCodeReader} from '../../../../feedback/failure/own-code';
 import {stackWithQuote} from '../../../../feedback/report/plain-test';
-import {describeNestedTests} from '../../../../runner/mocha/nested-tests';
+import {describeNestedTests} from '../../../../runner/unit-tests/nested-tests';
 import {UnawaitedPromises} from '../../../../runner/unit-tests/unawaited-promises';
 import {findSubject} from '../../../../scenario/subject';
 import {isTestSource} from '../../../../system/source-names';

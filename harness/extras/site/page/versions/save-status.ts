@@ -4,7 +4,7 @@
  * Read next: mirrored-storage.ts; versions-dialog.ts.
  */
 import {button, byId, showNotice} from '../../../../tutor/player/page/elements';
-import {FILE_BYTES_MOST} from '../../../../runner/submission/names-and-sizes';
+import {FILE_BYTES_MOST} from '../../../../scenario/course/names-and-sizes';
 import {counted} from '../../../../world/text-layout';
 import {downloadBackup} from '../hand-in';
 import type {SavedWork} from '../saved-work';

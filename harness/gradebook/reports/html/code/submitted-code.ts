@@ -7,7 +7,7 @@
  */
 import {findLab} from '../../../../scenario/labs';
 import type {GradedTexts} from '../../../../runner/submission/checksum';
-import {PROGRAM_FOLDERS, isFileOfLab, isProgramFile} from '../../../../runner/submission/file-rule';
+import {PROGRAM_FOLDERS, isFileOfLab, isProgramFile} from '../../../../scenario/course/file-rule';
 import type {LabGrade} from '../../../../grade/model/grade';
 import {belongsToLab} from '../../../../grade/model/lab-files';
 import type {StaffGrade} from '../../anonymous-grade';

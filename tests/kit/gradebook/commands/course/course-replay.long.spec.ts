@@ -22,8 +22,8 @@ import {printedBy, TrialCourse} from '../../trials/trial-course';
 
 const engine = require('../../../../../harness/grade/engine/grade-submission') as
   typeof import('../../../../../harness/grade/engine/grade-submission');
-const runChecks = require('../../../../../harness/gradebook/commands/grade/run-checks') as
-  typeof import('../../../../../harness/gradebook/commands/grade/run-checks');
+const runChecks = require('../../../../../harness/gradebook/commands/run-checks') as
+  typeof import('../../../../../harness/gradebook/commands/run-checks');
 
 const OWN_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from '../../1-log/log-script';

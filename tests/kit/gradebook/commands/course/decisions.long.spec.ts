@@ -16,7 +16,7 @@ import {
   forgetInCourse, undoInCourse,
 } from '../../../../../harness/gradebook/commands/course/course-undo';
 import {withdrawHandIn} from '../../../../../harness/gradebook/commands/course/course-withdraw';
-import {adviseOnFailure} from '../../../../../harness/gradebook/commands/course/unfinished-acts';
+import {adviseOnFailure} from '../../../../../harness/gradebook/commands/unfinished-acts';
 import {gatherInto} from '../../../../../harness/gradebook/upkeep/one-journal';
 import {historyIn} from '../../../../../harness/gradebook/upkeep/undo';
 import {copyFolder} from '../../../../../harness/system/copy-folder';

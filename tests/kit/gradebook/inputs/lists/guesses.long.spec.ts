@@ -7,7 +7,7 @@ import {
 import {mergeIntoCourse} from '../../../../../harness/gradebook/commands/course/course-grade';
 import {undoInCourse} from '../../../../../harness/gradebook/commands/course/course-undo';
 import {withdrawHandIn} from '../../../../../harness/gradebook/commands/course/course-withdraw';
-import {policyEditedSince} from '../../../../../harness/gradebook/commands/grade/grade-options';
+import {policyEditedSince} from '../../../../../harness/gradebook/commands/grade-options';
 import {setUp} from '../../../../../harness/gradebook/commands/grade/grade-setup';
 import {currentGrades} from '../../../../../harness/gradebook/course-folder/course-journal';
 import {findRepeatedNames} from '../../../../../harness/gradebook/inputs/json-text';

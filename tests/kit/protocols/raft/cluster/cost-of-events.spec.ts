@@ -1,7 +1,7 @@
 /**
  * What the checks read and write for each event of a fixed world: counted, never timed.
  *
- * Read next: ../../../host/shared-lines.spec.ts, what the line to another process costs.
+ * Read next: ../../../host/process/shared-lines.spec.ts, what the line to another process costs.
  */
 import {expect} from 'chai';
 import {spy} from 'sinon';
