@@ -151,9 +151,8 @@ function addGradeCommand(program: Command): void {
   grade.command('compact')
     .description('shrink the journals (the records of grades) by removing outdated grades')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
-    .action(lazily(() =>
-      require('./grade/grade-compact') as
-        typeof import('./grade/grade-compact'), 'gradeCompactCommand'));
+    .action(lazily(() => require('./grade/grade-compact') as
+      typeof import('./grade/grade-compact'), 'gradeCompactCommand'));
   addReportingOptions(merge)
     .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
   addUndoCommands(grade);

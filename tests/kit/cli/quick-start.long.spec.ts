@@ -21,8 +21,8 @@ const NOT_NEEDED = new RegExp([
   'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
   'harness/scenario/reruns/(bounded-runs|failing-story|harm|short)',
   'harness/feedback/report/(?!console-report|lab-report|look|report-ending|run-summary|' +
-    'scenario-list|mocha-reporter|since-last-run|output|point-lines)',
-  'harness/runner/(experiments/told-in-short|mocha/other-reporter-run|spec-)',
+    'scenario-list|since-last-run|output|point-lines)',
+  'harness/runner/(experiments/told-in-short|mocha/(other-reporter-run|mocha-failure)|spec-)',
 ].join('|'));
 /** These labs' tests provoke errors in the student's code, and note their lines. */
 const LABS_WITH_STACKS = ['1', '2', '7'];

@@ -72,7 +72,7 @@ describe('the digest of verdicts', () => {
       .to.have.members([
         'model/found.ts', 'model/given-files.json', 'model/lab-files.ts', 'model/left-out-labs.ts',
         'model/policy.ts', 'model/sandbox-identity.ts', 'model/untouched.ts',
-        'model/verdicts-folder.ts', 'model/safety.ts',
+        'model/safety.ts',
       ].map(name => `harness/grade/${name}`));
   });
 

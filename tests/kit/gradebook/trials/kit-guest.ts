@@ -30,6 +30,7 @@ const FORMER_FOLDERS = [
   ['tests/kit/gradebook/trials/', 'tests/kit/course-folder/'],
   ['harness/gradebook/grading/', 'harness/instructor/grader/'],
   ['harness/gradebook/commands/grade/', 'harness/instructor/commands/'],
+  ['harness/gradebook/commands/', 'harness/instructor/commands/'],
 ] as const;
 
 const load: Load = <Module>(file: string) => {

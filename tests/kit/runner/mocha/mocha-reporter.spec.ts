@@ -51,7 +51,7 @@ describe('the mocha reporter', () => {
     expect(text).to.include('ok a scenario that passes');
     expect(text).to.include('FAIL a leader never commits').and.to.include('Too many RPCs: 412');
     expect(text).to.include('  ok three').and.to.include('the cat is out');
-    expect(text).to.match(/ at .*\(?tests\/kit\/feedback\/report\/mocha-reporter\.spec\.ts:\d+/);
+    expect(text).to.match(/ at .*\(?tests\/kit\/runner\/mocha\/mocha-reporter\.spec\.ts:\d+/);
     expect(text).to.not.include('node_modules').and.not.include('node:internal');
     expect(text.trimEnd().split('\n').at(-1)).to.equal('2 passed, 2 failed');
   });
