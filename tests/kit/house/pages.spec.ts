@@ -34,9 +34,9 @@ describe('pages', () => {
     expect(broken).to.deep.equal([]);
   });
 
-  it('in the harness are READMEs, which the table of parts links to', () => {
+  it('in the harness are READMEs, which its map or its table of parts links to', () => {
     const tables = read('harness/README.md').split('\n\n')
-      .filter(block => block.startsWith('| part |')).join('\n');
+      .filter(block => /^\| (group|part) \|/.test(block)).join('\n');
     const unlisted = pages.filter(page => page.startsWith('harness/'))
       .map(page => page.slice('harness/'.length))
       .filter(page => page !== 'README.md')
