@@ -11,7 +11,7 @@ body:
     attributes:
       label: Version
       description: The output of `npx flotilla --version`.
-      placeholder: 0.13.0+3f9a1c2
+      placeholder: 0.14.0+3f9a1c2
     validations:
       required: true
   - type: input
@@ -19,7 +19,7 @@ body:
     attributes:
       label: Replay token
       description: If a test failed, the word after `npx flotilla replay`.
-      placeholder: 5-random-five-s7-v0.13.0
+      placeholder: 5-random-five-s7-v0.14.0
   - type: input
     id: system
     attributes:

@@ -57,7 +57,7 @@ function addReplay(program: Command): void {
   program.command('replay')
     .description('repeat a failed run, and print every step')
     .argument('<token>',
-      'a token such as 5-random-five-s7-v0.13.0, a .story file, or last for your last failure')
+      'a token such as 5-random-five-s7-v0.14.0, a .story file, or last for your last failure')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--values <function>',

@@ -26,6 +26,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.10.0', []],
   ['0.11.0', []],
   ['0.12.0', []],
+  ['0.13.0', []],
 ]);
 
 const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;

@@ -198,7 +198,8 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
-    const since11 = ['0.11.0', '0.12.0', kitVersion()];
+    const since13 = ['0.13.0', kitVersion()];
+    const since11 = ['0.11.0', '0.12.0', ...since13];
     const since10 = ['0.10.0', ...since11];
     const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', ...since10];
     const exactVersions = (lab: number, name = 'late-vote'): string[] =>
@@ -210,8 +211,8 @@ describe('the build', () => {
     expect(exactVersions(6, 'read-cut-off')).to.deep.equal(exactVersions(5));
     expect(exactVersions(6, 'read-old-answer')).to.deep.equal(since10);
     expect(exactVersions(6, 'read-two-minorities')).to.deep.equal(since10);
-    expect(exactVersions(2, 'random-streams')).to.deep.equal([kitVersion()]);
-    expect(exactVersions(2, 'more-streams')).to.deep.equal([kitVersion()]);
+    expect(exactVersions(2, 'random-streams')).to.deep.equal(since13);
+    expect(exactVersions(2, 'more-streams')).to.deep.equal(since13);
     expect(exactVersions(7, 'varied-snapshots')).to.deep.equal(since11);
     expect(exactVersions(3, 'varied')).to.deep.equal(exactVersions(5));
   });
