@@ -1,50 +1,29 @@
 /** No file gives a 0 for missing work. Staff do, after the student's own deadline. */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
-import fs from 'node:fs';
 import sinon from 'sinon';
-import {
-  adjustPoints, extendDueDate,
-} from '../../../../../harness/gradebook/commands/course/course-adjust';
+import {adjustPoints} from '../../../../../harness/gradebook/commands/course/course-adjust';
 import {compactCourse} from '../../../../../harness/gradebook/commands/course/course-compact';
 import {confirmItems} from '../../../../../harness/gradebook/commands/course/course-confirm';
 import {reportCourse} from '../../../../../harness/gradebook/commands/course/course-report';
-import {findAllItems} from '../../../../../harness/gradebook/commands/course/course-reports';
 import {statusLines} from '../../../../../harness/gradebook/commands/course/course-status';
 import {
   forgetInCourse, undoInCourse,
 } from '../../../../../harness/gradebook/commands/course/course-undo';
 import {withdrawHandIn} from '../../../../../harness/gradebook/commands/course/course-withdraw';
 import {currentGrades} from '../../../../../harness/gradebook/course-folder/course-journal';
-import {settledPoints} from '../../../../../harness/grade/model/grade';
 import {courseFrom} from '../../../../../harness/gradebook/points/course-labs';
-import {pointsByStudent} from '../../../../../harness/gradebook/points/point-changes';
-import type {Item} from '../../../../../harness/gradebook/reports/items/item';
 import {buildDigest, kitVersion} from '../../../../../harness/parts/build';
 import {findLab} from '../../../../../harness/scenario/labs';
 import {
   dueOn, NAMES, printedBy, SAYING_YES, tickOnEachLook, TrialCourse,
 } from '../../trials/trial-course';
-
-const ITEM = 'No submission for lab 1';
-const SUBMITTED = 'Submitted for grading -  - ';
-const NOTHING = 'No submission - Assignment is overdue by: 9 days -  - ';
-const REOPENED = 'Reopened - 9 days late -  - ';
-/** The tests run on day 5, and so before this extension ends. */
-const LONG_EXTENSION = '8d';
+import {absentClass, ITEM, lastLine, upTo} from './absent-class';
 
 describe('missing work', () => {
   let trial: TrialCourse;
   let clock: sinon.SinonFakeTimers;
-
-  function upTo(count: number): readonly number[] {
-    return Array.from({length: count}, (_, student) => student);
-  }
-
-  function listClass(size: number): void {
-    const lines = upTo(size).map(n => `u${n},First${n} Last${n},u${n}@school.example`);
-    trial.write('course/students.csv', ['id,name,email', ...lines].join('\n'));
-  }
+  const {listClass, grade, readCell, listZeros, findItems, extend} = absentClass(() => trial);
 
   beforeEach(() => {
     clock = tickOnEachLook(dueOn(5));
@@ -55,36 +34,6 @@ describe('missing work', () => {
     sinon.restore();
     trial.remove();
   });
-
-  function grade(students: readonly number[], more: object = {}): Promise<string> {
-    const folder = `download-${students.join('-')}`;
-    for (const n of students) trial.handIn(`${folder}/u${n}`, 8, {version: `of ${n}`});
-    return trial.grade(1, folder, more);
-  }
-
-  function readCell(student: number): number | undefined {
-    const own = pointsByStudent(currentGrades(trial.open()))
-      .find(({who}) => who.student?.id === `u${student}`);
-    return settledPoints(own!.grade, 1);
-  }
-
-  function listZeros(): readonly string[] {
-    return pointsByStudent(currentGrades(trial.open()))
-      .filter(own => own.grade.missed?.includes(1)).map(({who}) => who.student!.id!).sort();
-  }
-
-  function findItems(words = ITEM): readonly Item[] {
-    return findAllItems(trial.open(), currentGrades(trial.open()))
-      .filter(({text}) => text.includes(words));
-  }
-
-  function extend(student: number, time = LONG_EXTENSION): Promise<string> {
-    return printedBy(() => extendDueDate(trial.open(), {student: `u${student}`, lab: '1', time}));
-  }
-
-  function lastLine(printed: string): string {
-    return printed.trimEnd().split('\n').at(-1)!;
-  }
 
   describe('in a download', () => {
     it('gives nobody a 0 for one mailed folder, until staff confirm the item', async () => {
@@ -322,111 +271,6 @@ describe('missing work', () => {
       await printedBy(() => forgetInCourse(trial.open(), 'u11'));
       expect(JSON.stringify(currentGrades(trial.open()).acts)).to.not.match(/u11|Last11/);
       expect(listZeros()).to.deep.equal(['u10']);
-    });
-  });
-
-  describe('in Moodle\'s worksheet', () => {
-    beforeEach(() => listClass(4));
-
-    /** A student whose status is undefined has no row. */
-    function writeWorksheet(statuses: readonly (string | undefined)[]): string {
-      const lines = statuses.flatMap((status, n) => {
-        if (status === undefined) return [];
-        const day = status === REOPENED ? 'Saturday, 14' : 'Tuesday, 10';
-        const time = status.startsWith('No ') ? '-' : `${day} November 2020, 11:00 AM`;
-        const who = `First${n} Last${n},u${n}@school.example`;
-        return `Participant 7${n},${who},"${status}",,10,"${time}"`;
-      });
-      const header =
-        'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission)';
-      return trial.write('worksheet.csv', [header, ...lines].join('\n'));
-    }
-
-    function report(statuses: readonly (string | undefined)[]): Promise<string> {
-      const moodle = writeWorksheet(statuses);
-      return printedBy(() => reportCourse(trial.open(), {labs: '1', moodle}));
-    }
-
-    it('asks about "No submission" alone, and gives each other state an item', async () => {
-      listClass(7);
-      const moodle = writeWorksheet(
-        [SUBMITTED, NOTHING, REOPENED, 'Keine Abgabe', SUBMITTED, undefined, SUBMITTED]);
-      await grade([0, 6], {moodle, ...SAYING_YES});
-      const rows = parse<Record<string, string>>(
-        trial.read('results/moodle-worksheet.csv'), {columns: true, bom: true});
-      expect(rows.map(row => `${row['Identifier']}: ${row['Grade']}`))
-        .to.deep.equal(['Participant 70: 8', 'Participant 71: 0', 'Participant 76: 8']);
-      const items = findItems();
-      expect(items.map(({about}) => about.length)).to.deep.equal([1, 1, 1, 1]);
-      expect(items.map(({text}) => text).join()).to.match(/"Reopened", [^:]*reopened[^:]*: First2 /)
-        .and.to.include('"Keine Abgabe" for: First3')
-        .and.to.include('"Submitted for grading" for: First4')
-        .and.to.match(/no row [^:]*: First5/);
-      expect(findItems('newer submission')).to.deep.equal([]);
-    });
-
-    it('advises a fresh worksheet once a confirmation has given a 0', async () => {
-      const statuses = [SUBMITTED, NOTHING, NOTHING, REOPENED];
-      await grade([0], {moodle: writeWorksheet(statuses)});
-      expect(lastLine(await trial.confirmMissing()))
-        .to.include('Nobody else\'s points moved. ').and.to.include('download a fresh worksheet');
-      expect(fs.existsSync(trial.at('course/results/moodle-worksheet.csv'))).to.equal(false);
-      expect(lastLine(await report(statuses))).to.match(/Upload \S+ \(without 1 reopened row\)/);
-      await printedBy(() => confirmItems(trial.open(), [findItems('0 for First3')[0]!.code!]));
-      expect(lastLine(await report(statuses))).to.include('Upload ').and.not.include('reopened');
-    });
-
-    it('keeps graded work and zeros, whatever a later worksheet says', async () => {
-      await grade([0, 1], {moodle: writeWorksheet([SUBMITTED, SUBMITTED, NOTHING, NOTHING])});
-      await trial.confirmMissing();
-      await report([REOPENED, undefined, undefined, REOPENED]);
-      expect(upTo(4).map(readCell)).to.deep.equal([8, 8, 0, 0]);
-      expect(findItems('newer submission')).to.deep.equal([]);
-      expect(findItems('has reopened').map(({text}) => text))
-        .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
-      expect(findItems('has reopened')[0]!.kind, 'she has her 0').to.equal('not-graded');
-    });
-
-    it('gives no 0 for "overdue", which knows nothing of an extension in the kit', async () => {
-      const statuses = [SUBMITTED, SUBMITTED, SUBMITTED, NOTHING];
-      await extend(3);
-      await grade(upTo(3), {moodle: writeWorksheet(statuses)});
-      clock.setSystemTime(Date.parse(dueOn(9)));
-      expect(lastLine(await report(statuses))).to.not.include('Upload ');
-      await grade(upTo(3), {moodle: writeWorksheet(statuses)});
-      expect(readCell(3)).to.equal(undefined);
-      expect(findItems()[0]!.text).to.include('no sign of any work by: First3');
-    });
-
-    it('takes no folder called Moodle for a fetch', async () => {
-      trial.handIn('Moodle/u0', 8);
-      await trial.grade(1, 'Moodle', {moodle: writeWorksheet([SUBMITTED, NOTHING])});
-      expect(readCell(1)).to.equal(undefined);
-    });
-
-    it('gives no 0 to a student whose extension it cannot read', async () => {
-      const extended = 'No submission - Extension granted until: 20 Brumaire, 11:00 -  - ';
-      const moodle = writeWorksheet([SUBMITTED, SUBMITTED, NOTHING, extended]);
-      await grade([0, 1], {moodle, ...SAYING_YES});
-      expect(listZeros()).to.deep.equal(['u2']);
-      expect(findItems()[0]!.text).to.match(/cannot read[^:]*: First3/);
-    });
-
-    it('tells of a reopened attempt unless the confirmed item has named it', async () => {
-      await grade([0], {moodle: writeWorksheet([SUBMITTED, REOPENED, NOTHING])});
-      await trial.confirmMissing();
-      await report([SUBMITTED, REOPENED, NOTHING, REOPENED]);
-      expect(findItems('has reopened').map(({text}) => text))
-        .to.deep.equal(['These have 0 in lab 1, but Moodle has reopened their attempt: u3']);
-    });
-
-    it('gives no 0 to the declared partner of a student whose attempt is reopened', async () => {
-      trial.write('course/pairs.csv', 'id,team\nu1,a\nu2,a\n');
-      trial.edit({teams: {'1-3': 'pairs.csv'}});
-      listClass(5);
-      const moodle = writeWorksheet([SUBMITTED, REOPENED, NOTHING, NOTHING, SUBMITTED]);
-      await grade([0, 4], {moodle, ...SAYING_YES});
-      expect(listZeros()).to.deep.equal(['u3']);
     });
   });
 

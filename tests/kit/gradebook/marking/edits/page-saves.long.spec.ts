@@ -8,57 +8,33 @@ import {
   forgetInCourse, undoInCourse,
 } from '../../../../../harness/gradebook/commands/course/course-undo';
 import {journalFile} from '../../../../../harness/gradebook/journal/journal';
-import type {Conflict, EditAnswer} from '../../../../../harness/gradebook/marking/edits/protocol';
+import type {EditAnswer} from '../../../../../harness/gradebook/marking/edits/protocol';
 import {historyIn} from '../../../../../harness/gradebook/upkeep/undo';
 import {expectClonesToMerge} from '../../trials/course-clones';
-import {fullStatus} from '../../trials/status-text';
 import {idOf, printedBy, tickOnEachLook} from '../../trials/trial-course';
 import type {TrialCourse} from '../../trials/trial-course';
 import {
   ADJUSTMENT, COMMENT, expectSaved, makeEdit, onLine, REVIEW_MARK, TrialPage,
 } from '../../trials/trial-page';
-import {
-  gradeOfStudent, makeGradedTrial, REASON, REVIEW, TrialSheet,
-} from '../../trials/trial-sheet';
+import {makeGradedTrial, REASON, REVIEW, TrialSheet} from '../../trials/trial-sheet';
+import {expectConflict, savedMarks, VAGUE} from './saved-marks';
 
 const AWKWARD_TEXTS = [
   '  indented\n\n\nlog.ts:3 is another line\n  see line 2 of log.ts\n\\\n\\ log.ts:\\2',
   '=1+1 <script>"a", b; &amp;</script> é 😀', 'log.ts:1 looks like a place', '\'=1', '#NAME?',
 ];
-const VAGUE = {value: 'Vague name', points: '-1'};
 
 describe('a save on a page', () => {
   let trial: TrialCourse;
   let page: TrialPage;
   let minute: number;
-  const journal = (): string => trial.read('results/journal.jsonl');
-  const status = (): string => fullStatus(trial.open());
+  const {journal, status, comments, unmarked, markApart} = savedMarks(() => trial, () => page);
   const undo = (): Promise<string> => printedBy(() => undoInCourse(trial.open()));
-  const comments = (id: string): readonly string[] => (gradeOfStudent(trial, id).comments ?? [])
-    .map(({text, place, writtenOn}) => [place?.line, text, writtenOn].filter(Boolean).join('|'));
-  const unmarked = (): readonly string[] => page.describe().students
-    .filter(({isUnmarked}) => isUnmarked).map(({label}) => label.split(' ')[0]!);
   const offered = (student: string): readonly string[] =>
     page.open(student).doubts[0]!.rows.map(({text}) => text.replace(/^.*?: /, ''));
-  const points = (): readonly unknown[] => ['Ada', 'Ben'].map(name => page.open(name).points);
   const resubmit = (name: string): Promise<string> => {
     trial.handIn(`lab1/${name}`, 10, {version: `${minute}\n\nconst c = 3;`});
     return trial.grade(1, `lab1/${name}`, {at: `2020-11-10 11:${minute++}`});
-  };
-  /** Each marker starts from the same journal, and their new lines are united as git does. */
-  const markApart = (...markers: readonly (() => unknown)[]): void => {
-    const [file, shared] = [journalFile(trial.open().resultsFolder), journal()];
-    const added = markers.map(mark => {
-      fs.writeFileSync(file, shared);
-      mark();
-      return journal().slice(shared.length);
-    });
-    fs.writeFileSync(file, shared + added.join(''));
-  };
-  const expectConflict = (answer: EditAnswer, cause: string, theirs: string): Conflict => {
-    expect(answer, JSON.stringify(answer)).to.include({outcome: 'conflict', cause});
-    expect((answer as Conflict).theirs.value).to.equal(theirs);
-    return answer as Conflict;
   };
 
   beforeEach(async () => {
@@ -292,55 +268,6 @@ describe('a save on a page', () => {
     expect(page.send({...settling, id: 'too-late'}).outcome).to.equal('refused');
     fs.rmSync(trial.at('course/hand-ins'), {recursive: true});
     expect(page.compareCode('Ada')[0]!.title).to.include('cannot be compared');
-  });
-
-  it('makes a comment with points an item, which counts once and changes for all', () => {
-    const [ada, ben] = points() as [number, number];
-    page.add('Ada', onLine(1), VAGUE.value);
-    expectSaved(page.set('Ada', onLine(1), VAGUE));
-    expectSaved(page.add('Ada', onLine(2), VAGUE));
-    expectSaved(page.tick('Ben', VAGUE.value));
-    expect(comments('s100')).to.deep.equal(['1|Vague name', '2|Vague name']);
-    expect(page.describe().rubric.map(({studentCount}) => studentCount)).to.deep.equal([2]);
-    expect(points()).to.deep.equal([ada - 1, ben - 1]);
-    expect(unmarked()).to.deep.equal(['Cleo']);
-
-    const stale = page.makeTick('Cleo', VAGUE.value);
-    expectSaved(page.editItem(VAGUE.value, {value: 'Unclear', points: '−0,5'}));
-    expect(page.send(stale).outcome).to.equal('refused');
-    expectSaved(page.tick('Ada', 'Unclear'));
-    expect(points()).to.deep.equal([ada, ben - 0.5]);
-    markApart(...['-2', '-3'].map(typed => () =>
-      page.editItem('Unclear', {value: 'Unclear', points: typed})));
-    expectSaved(page.settle('rubric', 'Keep this', '-2'));
-    expect(points()).to.deep.equal([ada, ben - 2]);
-    expectSaved(page.editItem('Unclear', {value: ''}));
-    expect(points()).to.deep.equal([ada, ben]);
-  });
-
-  it('asks again if an item has more students than its button said', () => {
-    page.add('Ada', COMMENT, VAGUE);
-    const removal = makeEdit(page.open('rubric'), page.findItem(VAGUE.value).address, '');
-    page.tick('Ben', VAGUE.value);
-    const {text, theirs} = expectConflict(page.send(removal), 'colleague', VAGUE.value);
-    expect(text).to.include('2 students');
-    expectSaved(page.send({...removal, seen: theirs.seen}));
-  });
-
-  it('settles a bonus item that now takes the lab above its maximum', () => {
-    trial.edit({labs: {1: {points: 20}}});
-    page.add('Ada', COMMENT, {value: 'Oral', points: '3'});
-    trial.edit({labs: {1: {points: 10}}});
-    expect(status()).to.include('above its maximum');
-    expect(expectSaved(page.settle('Ada', 'Keep')).marks).to.deep.include({points: 11, doubts: []});
-    expect(status()).not.to.include('above its maximum');
-  });
-
-  it('counts a bonus item once that two clones have each made and given', () => {
-    const give = (): unknown => page.add('Cleo', COMMENT, {value: 'Oral', points: '1'});
-    markApart(give, give);
-    expect(page.open('Cleo')).to.deep.include({points: 11, doubts: []});
-    expect(status()).not.to.include('entered twice');
   });
 
   it('compares no code while names are hidden', async () => {
