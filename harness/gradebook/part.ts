@@ -39,6 +39,7 @@ export const part: Part = {
     'harness/grade/engine/direct-suspects.ts': [],
     'harness/grade/engine/suspected-function.ts': [],
     // The choice of a core changes only the speed.
+    'harness/grade/sandbox/cgroup-limits.ts': [],
     'harness/grade/sandbox/one-core.ts': [],
     // These say what a machine lacks, before anybody is graded.
     'harness/grade/sandbox/language-trial.ts': [],
