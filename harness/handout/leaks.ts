@@ -42,8 +42,8 @@ const MANUAL_PAGES = /^harness\/(.*\/)?README\.md$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
 const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;
-/** They write what students get. */
-const WRITERS = new RegExp(
+/** @internal They write what students get. */
+export const WRITERS = new RegExp(
   'handout/(pages/(pages|assistant-page)|finished-files|next-release|release-changes|' +
   'editor-settings)\\.ts$');
 

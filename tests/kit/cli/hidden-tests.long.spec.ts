@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {existing} from '../kit-paths';
 import {flotilla} from './run-flotilla';
 
 const TOKEN = '4-long-tail-s1-v0.1.0';
@@ -25,7 +26,7 @@ describe('hidden tests', function tests() {
     const text = fs.readFileSync(packageFile, 'utf8');
     fs.writeFileSync(packageFile, text.replace('"role": "kit"', '"role": "student"'));
     for (const part of ['grade', 'gradebook', 'handout', 'tools']) {
-      removeFolder(path.join(copy, 'harness', part));
+      removeFolder(path.join(copy, ...existing(`harness/${part}`)));
     }
     fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'));
   });

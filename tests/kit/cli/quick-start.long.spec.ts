@@ -6,6 +6,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {casesToTest} from '../full-size';
+import {expectNoneToMatch} from '../kit-paths';
 import {ownLabs} from '../shipped-labs';
 import {copyOf, flotilla} from './run-flotilla';
 
@@ -27,7 +28,7 @@ const NOT_NEEDED = new RegExp([
 /** These labs' tests provoke errors in the student's code, and note their lines. */
 const LABS_WITH_STACKS = ['1', '2', '7'];
 /** The native compiler does their work here. Only a lab's example needs chai and sinon. */
-const NOT_LOADED = ['typescript', 'ts-node', 'sinon', 'chai'];
+const NOT_LOADED = /node_modules\/(typescript|ts-node|sinon|chai)\//;
 
 interface Counts {
   readonly loaded: readonly string[];
@@ -43,10 +44,6 @@ function countsOf(subject: string, words = ['log', '--grep', 'a log that grows']
   });
   expect(out).to.match(/\n\d+ passed, 0 failed\n$/);
   return JSON.parse(fs.readFileSync(counts, 'utf8')) as Counts;
-}
-
-function needlessIn({loaded}: Counts): readonly string[] {
-  return loaded.map(file => file.split(path.sep).join('/')).filter(file => NOT_NEEDED.test(file));
 }
 
 describe('the way from a saved file to the verdict', () => {
@@ -77,10 +74,8 @@ describe('the way from a saved file to the verdict', () => {
 
   it('loads what the lab needs, and little else', () => {
     const {loaded} = unchanged;
-    const packages = new Set(loaded.map(file =>
-      /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1]));
-    expect(NOT_LOADED.filter(name => packages.has(name))).to.deep.equal([]);
-    expect(needlessIn(unchanged)).to.deep.equal([]);
+    expectNoneToMatch(loaded, NOT_LOADED);
+    expectNoneToMatch(loaded, NOT_NEEDED);
     // Each lab's lab.ts is loaded.
     expect(loaded.length - ownLabs().length).to.be.at.most(LOADED_MOST);
   });
@@ -91,9 +86,9 @@ describe('the way from a saved file to the verdict', () => {
       countsOf(mine.path, [lab, '--seed', '1']);
       const counts = countsOf(mine.path, [lab, '--seed', '1']);
 
-      expect(needlessIn(counts)).to.deep.equal([]);
+      expectNoneToMatch(counts.loaded, NOT_NEEDED);
       if (LABS_WITH_STACKS.includes(lab)) return;
-      expect(counts.loaded.filter(file => file.includes('source-map'))).to.deep.equal([]);
+      expectNoneToMatch(counts.loaded, /source-map/);
     });
   }
 });

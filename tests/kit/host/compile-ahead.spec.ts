@@ -8,6 +8,7 @@ import {cacheFolder} from '../../../harness/host/folders.js';
 import {compile, compileAhead, root} from '../../../harness/host/register.js';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {expectNoneToMatch} from '../kit-paths';
 
 /** The very object whose function is called. */
 const native = require('../../../harness/system/native-compiler.js') as {
@@ -71,7 +72,8 @@ describe('files that are compiled ahead', () => {
       '-p', 'require("./harness/host/register.js").compile(process.argv[1]);' +
         'Object.keys(require.cache).join()', known,
     ], {cwd: kit, encoding: 'utf8', env: {...process.env, FLOTILLA_CACHE: cacheFolder}});
-    expect(loaded).to.include('register.js').and.not.include('native-compiler.js');
+    expect(loaded).to.include('register.js');
+    expectNoneToMatch([loaded], /native-compiler\.js/);
   });
 
   it('may have a mistake, which is said when they are needed', () => {

@@ -20,6 +20,7 @@ import {root} from '../../../harness/host/register.js';
 import {freePorts} from '../../../harness/extras/real-cluster/free-ports';
 import {run} from '../../../harness/system/processes/run-command';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
+import {existing} from '../kit-paths';
 import {edit, flotilla as inClone} from '../cli/run-flotilla';
 import {eventually} from '../waiting';
 import {IS_FULL_SIZE, bySize} from '../full-size';
@@ -72,7 +73,7 @@ describe('an installed kit', () => {
       fs.statSync(path.join(kit, file), {throwIfNoEntry: false})?.size !== size);
     expect(others).to.deep.equal([]);
     expect(Object.keys(installed)).to.include.members(['README.md', 'kit-lock.json'])
-      .and.not.include('tests/kit/install/installed-kit.long.spec.ts');
+      .and.not.include.oneOf(existing('tests/kit/install/installed-kit.long.spec.ts'));
   });
 
   it('has the packages that the kit was tested with', () => {

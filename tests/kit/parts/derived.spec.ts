@@ -15,6 +15,7 @@ import {sandboxFiles} from '../../../harness/parts/sandbox-files';
 import {testedPart} from '../../../harness/runner/spec-choice';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {kitVersion, replaysExactly} from '../../../harness/scenario/token';
+import {existing, expectNoneToMatch} from '../kit-paths';
 
 const ALWAYS = ['simulator', 'labs', 'diagnosis', 'tutor'];
 const labsNamed = (...numbers: readonly number[]) => numbers.map(number => findLab(`${number}`));
@@ -42,7 +43,7 @@ describe('a students\' copy', () => {
     const {files, packages} = copiedCode(labsNamed(1, 2));
     expect(files.filter(file => file.endsWith('/part.ts'))).to.have.members(
       ['world', 'cli', 'feedback/diagnosis', 'tutor'].map(name => `harness/${name}/part.ts`));
-    expect(files.filter(file => /paxos|\/shards\//.test(file))).to.deep.equal([]);
+    expectNoneToMatch(files, /paxos|\/shards\//);
     expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
   });
@@ -60,7 +61,7 @@ describe('a students\' copy', () => {
     const goFiles = copiedCode(labsNamed(12)).files.filter(file => file.includes('/go-labs/go/'));
     expect(goFiles).to.include.members(['harness/extras/go-labs/go/main.go',
       'harness/extras/go-labs/go/go.mod']);
-    expect(goFiles.filter(file => /_test\.go$|testdata/.test(file))).to.deep.equal([]);
+    expectNoneToMatch(goFiles, /_test\.go$|testdata/, listKitFiles('harness/extras/go-labs/go'));
   });
 
   for (const labs of [[1, 2], [1, 7]]) {
@@ -84,7 +85,7 @@ describe('a students\' copy', () => {
     expect(shown.filter(file => !/^(docs|labs|tests|harness\/raft)\//.test(file)))
       .to.deep.equal([]);
     expect(shown).to.include('harness/raft/state.ts')
-      .and.to.not.include('harness/raft/given/placeholders/election.ts');
+      .and.to.not.include.oneOf(existing('harness/raft/given/placeholders/election.ts'));
     expect(config).to.include.keys('typescript.preferences.importModuleSpecifier');
   });
 });
@@ -95,8 +96,7 @@ describe('the sandbox', () => {
     const loaded = listKitFiles('harness/guests').flatMap(file =>
       importedFiles(file, {withTypes: false}));
     expect(loaded.filter(file => !files.includes(file))).to.deep.equal([]);
-    expect(files.filter(file => /^tests|protocols|\/process-host|\/part\.ts/.test(file)))
-      .to.deep.equal([]);
+    expectNoneToMatch(files, /^tests|protocols|\/process-host|\/part\.ts/);
   });
 });
 

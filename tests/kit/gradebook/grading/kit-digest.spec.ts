@@ -7,9 +7,10 @@ import {
 import {root} from '../../../../harness/host/register.js';
 import {allParts, findOwner} from '../../../../harness/parts/all-parts';
 import {withLoadedFiles} from '../../../../harness/parts/imports';
-import {liesIn, toKitPath} from '../../../../harness/parts/kit-files';
+import {liesIn, listKitFiles, toKitPath} from '../../../../harness/parts/kit-files';
 import type {RuleRow} from '../../../../harness/scenario/rules/row';
 import {RULE_TABLE, describeHarms} from '../../../../harness/scenario/rules/table';
+import {existing} from '../../kit-paths';
 
 /** Loads the engine and all scenarios as a worker does, and prints what Node.js has loaded. */
 const LOAD_GRADER = `
@@ -54,20 +55,21 @@ describe('the digest of verdicts', () => {
 
   it('covers nothing of the diagnosis, the tutor, the real cluster or the tools', () => {
     const owners = new Set(verdictFiles().map(file => findOwner(file)?.part.name));
-    expect([...owners]).to.not.include.oneOf(['diagnosis', 'tutor', 'runtime', 'groups', 'tools']);
+    const others = ['diagnosis', 'tutor', 'runtime', 'groups', 'tools'];
+    expect(allParts().map(({name}) => name)).to.include.members(others);
+    expect([...owners]).to.not.include.oneOf(others);
   });
 
   it('covers no command, no list of students and no report or picture', () => {
-    const folders = [
-      ...[
-        'commands', 'exams', 'journal', 'people', 'reports', 'similarity',
-        'inputs', 'upkeep', 'grading', 'model', 'points',
-      ].map(folder => `gradebook/${folder}`),
-      'grade/intake/platforms', 'handout/hunt', 'cli', 'runner', 'feedback', 'extras/site',
-    ].map(folder => `harness/${folder}`);
-    const files = verdictFiles().filter(file => !liesIn(file, 'harness/runner/submission'));
-    expect(files.filter(file => folders.some(folder => liesIn(file, folder))))
-      .to.deep.equal([]);
+    const folders = existing(...[
+      'gradebook', 'grade/cards', 'grade/intake/platforms', 'handout/hunt', 'cli', 'runner',
+      'feedback', 'extras/site',
+    ].map(folder => `harness/${folder}`));
+    // The grader reads a submission with the same code as `hand-in`.
+    const intake = existing(...['checksum.ts', 'intake', 'zip-format.ts']
+      .map(name => `harness/runner/submission/${name}`));
+    expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
+      .to.have.members(intake.flatMap(listKitFiles));
     expect(verdictFiles().filter(file => /harness\/grade\/(model\/)?[^/]+$/.test(file)))
       .to.have.members([
         'model/found.ts', 'model/given-files.json', 'model/lab-files.ts', 'model/left-out-labs.ts',

@@ -7,6 +7,7 @@ import {root} from '../../../../harness/host/register.js';
 import {courseSchema} from '../../../../harness/gradebook/inputs/policy-file';
 import {compileValidator} from '../../../../harness/gradebook/inputs/schema-validator';
 import {isMoment, isTimeZone} from '../../../../harness/gradebook/model/calendar';
+import {expectNoneToMatch} from '../../kit-paths';
 
 const LIST_LOADED = `
   require(process.argv[1]);
@@ -42,6 +43,7 @@ describe('a cached validator', () => {
       '-e', LIST_LOADED, path.join(root, 'harness/host/register.js'),
       path.join(root, 'harness/gradebook/inputs/schema-validator.ts'),
     ], {encoding: 'utf8'});
-    expect(loaded).to.include('schema-validator.ts').and.not.to.match(/ajv[\\/]dist/);
+    expect(loaded).to.include('schema-validator.ts');
+    expectNoneToMatch([loaded], /ajv[\\/]dist/, [require.resolve('ajv')]);
   });
 });

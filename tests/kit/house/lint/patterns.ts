@@ -47,7 +47,7 @@ export function requireProjectMatches(project: KitPath, text = readKitFile(proje
   }
 }
 
-function matchesFile(glob: string): boolean {
+export function matchesFile(glob: string): boolean {
   const matcher = new Minimatch(glob, {dot: true});
   return kitFiles().some(file => matcher.match(file));
 }

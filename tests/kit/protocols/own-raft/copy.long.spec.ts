@@ -7,6 +7,7 @@ import {copyFiles} from '../../../../harness/handout/copy-files';
 import type {CopyFiles} from '../../../../harness/handout/copy-files';
 import {leaksIn} from '../../../../harness/handout/leaks';
 import {root} from '../../../../harness/host/register.js';
+import {expectNoneToMatch} from '../../kit-paths';
 
 const STARTERS = 'labs/12-own-raft/starters';
 const SOURCES_BY_PLANTED_FILE = {
@@ -37,7 +38,7 @@ describe('a copy with lab 12', () => {
     const ofCluster = ['map-servers/own-process.ts', 'check/cluster-check.ts'];
     expect(files).to.include.members(ofCluster.map(file => `harness/extras/real-cluster/${file}`));
     const ofRaft = /\/(raft\/given\/server|guests\/(server|model)|real-cluster\/server-process)/;
-    expect(files.filter(file => ofRaft.test(file))).to.deep.equal([]);
+    expectNoneToMatch(files, ofRaft);
   });
 
   it('has no leak but the planted pieces of the solutions and of the adapters', () => {

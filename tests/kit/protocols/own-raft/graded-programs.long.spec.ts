@@ -17,6 +17,7 @@ import {packHandIn} from '../../../../harness/runner/submission/hand-in-zip';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize} from '../../full-size';
+import {expectNoneToMatch} from '../../kit-paths';
 import {installedLanguage} from './installed-languages';
 import {SOLUTIONS, WARNING_JVM, needJdk} from './programs';
 
@@ -130,7 +131,7 @@ describe('lab 12 in a course', () => {
     const givenHalf = /^harness\/(guests\/server|raft\/given\/(server|dispatch|placeholders))/;
     const givenIn = (labs: string): readonly string[] =>
       copiedCode(choose(labs).labs).files.filter(file => givenHalf.test(file));
-    expect(givenIn('12')).to.deep.equal([]);
+    expectNoneToMatch(givenIn('12'), givenHalf);
     expect(givenIn('3,12')).to.include('harness/raft/given/dispatch.ts');
   });
 });

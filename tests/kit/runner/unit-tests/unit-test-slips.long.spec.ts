@@ -6,6 +6,7 @@ import {packageFolder} from '../../../../harness/host/folders.js';
 import {root} from '../../../../harness/host/register.js';
 import {runNode} from '../../../../harness/system/processes/run-command';
 import {casesToTest} from '../../full-size';
+import {expectNoneToMatch} from '../../kit-paths';
 import {copyOf, program} from '../../cli/run-flotilla';
 
 const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
@@ -68,7 +69,7 @@ describe('a file of unit tests', () => {
       const output = await expectRun([...COMMANDS[name], write(source)], 1);
 
       expect(output).to.match(told).and.not.match(/nobody awaits|instead of it/);
-      expect(output).not.to.match(/harness.host.register/);
+      expectNoneToMatch([output], /harness.host.register/);
       if (told === LATE) expect(output).not.to.include('declares no test');
     });
   }

@@ -9,6 +9,7 @@ import {leaksIn} from '../../../../../harness/handout/leaks';
 import {writeFiles} from '../../../../../harness/handout/write-copy';
 import {freePorts} from '../../../../../harness/extras/real-cluster/free-ports';
 import {prepareDataFolder} from '../../../../../harness/extras/real-cluster/storage/data-folder';
+import {existing} from '../../../kit-paths';
 import {program} from '../../../cli/run-flotilla';
 import {filesBelow} from '../../../compatibility/archive';
 import {writeShortWaySolution} from '../../../feedback/progress/short-way-solution';
@@ -75,8 +76,8 @@ describe('cluster --lab 6', () => {
     const choice = choose('1-6');
     const copy = copyFiles(choice);
     expect([...copy.keys()]).to.include('harness/extras/real-cluster/timing/timing-guest.ts')
-      .and.not.include.oneOf(['harness/extras/real-cluster/server-process.ts',
-        'harness/extras/real-cluster/outbox.ts']);
+      .and.not.include.oneOf(existing(
+        'harness/extras/real-cluster/server-process.ts', 'harness/extras/real-cluster/outbox.ts'));
     expect(String(copy.get('HANDOUT.md'))).to.include('## Run a real cluster')
       .and.include('cluster --lab 6').and.not.include('npm run cluster');
     expect(leaksIn(copy, choice)).to.deep.equal([]);

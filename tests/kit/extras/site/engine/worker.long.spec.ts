@@ -4,7 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../../harness/host/register.js';
-import {toKitPath} from '../../../../../harness/parts/kit-files';
+import {listKitFiles, toKitPath} from '../../../../../harness/parts/kit-files';
 import {scenariosOf} from '../../../../../harness/runner/own-scenarios';
 import {findAllNamed, findLab} from '../../../../../harness/scenario/labs';
 import {registry} from '../../../../../harness/scenario/registry';
@@ -14,6 +14,7 @@ import {
 import type {StudentFiles} from '../../../../../harness/extras/site/engine/messages';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {bySize, casesToTest, testCases} from '../../../full-size';
+import {expectNoneToMatch} from '../../../kit-paths';
 import {isThere, launch, skipWithoutBrowser} from '../../../gradebook/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../../mutants/lay-over';
 import {skipBecause} from '../../../skip';
@@ -118,10 +119,11 @@ function testBundle(shared: Shared): void {
   });
 
   it('lacks the code for an editor and for a terminal\'s last screen', () => {
-    const names = shared.built.inputs.map(file => path.basename(file, '.ts'));
+    const stemOf = (file: string): string => path.basename(file, '.ts');
+    const names = shared.built.inputs.map(stemOf);
     expect(names).to.include('lab-report');
-    expect(names.filter(name => /screen|^(short-ending|editor-report|problem-marker)$/.test(name)))
-      .to.deep.equal([]);
+    expectNoneToMatch(names, /screen|^(short-ending|editor-report|problem-marker)$/,
+      listKitFiles('harness/feedback').map(stemOf));
   });
 
   it('uses no global of Node.js', async () => {

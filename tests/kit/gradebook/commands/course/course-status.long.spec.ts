@@ -15,6 +15,7 @@ import {
 } from '../../../../../harness/gradebook/commands/course/course-status';
 import type {Grading} from '../../../../../harness/gradebook/commands/grade/grade';
 import {currentGrades} from '../../../../../harness/gradebook/course-folder/course-journal';
+import {expectNoneToMatch} from '../../../kit-paths';
 import {flotilla} from '../../../cli/run-flotilla';
 import {textOf} from '../../reports/html/made-pages';
 import {fullStatus} from '../../trials/status-text';
@@ -227,8 +228,7 @@ describe('the status of a course', () => {
       expect(flotilla(['course', 'status'], variables, trial.folder).out).to.include('Raft 26');
     }
     const {loaded} = JSON.parse(fs.readFileSync(variables.COUNTS, 'utf8')) as {loaded: string[]};
-    expect(loaded.filter(file => /node_modules.(typescript|esbuild)/.test(file)))
-      .to.deep.equal([]);
+    expectNoneToMatch(loaded, /node_modules.(typescript|esbuild)/);
   });
 
   it('names a conflicted copy of the journal', async () => {

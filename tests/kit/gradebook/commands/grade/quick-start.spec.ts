@@ -6,6 +6,7 @@ import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../../../../../harness/host/register.js';
+import {expectNoneToMatch, kitPaths} from '../../../kit-paths';
 
 /** Each is needed for some submission, policy or report: then it is loaded there. */
 const NOT_LOADED = /node_modules[\\/](typescript[\\/]lib|terser|xmlbuilder2|yaml|ajv)[\\/]/;
@@ -31,7 +32,7 @@ describe('grading begins soon', () => {
       '-e', LOAD, path.join(root, 'harness/host/register.js'), ...entries,
     ], {encoding: 'utf8'}).split('\n');
     expect(loaded).to.include.members(entries);
-    expect(loaded.filter(file => NOT_LOADED.test(file))).to.deep.equal([]);
+    expectNoneToMatch(loaded, NOT_LOADED, [...kitPaths(), require.resolve('typescript')]);
   });
 
   it('reads the declarations of the parts without loading their commands', () => {
@@ -40,6 +41,6 @@ describe('grading begins soon', () => {
       path.join(root, 'harness/host/register.js'), path.join(root, 'harness/parts/all-parts.ts'),
     ], {encoding: 'utf8'}).split('\n');
     expect(loaded).to.include(path.join(root, 'harness/gradebook/part.ts'));
-    expect(loaded.filter(file => file.endsWith('commands.ts'))).to.deep.equal([]);
+    expectNoneToMatch(loaded, /commands\.ts$/);
   });
 });

@@ -9,6 +9,7 @@ import {root} from '../../../../../harness/host/register.js';
 import {liesIn, toKitPath} from '../../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../../harness/system/temporary-folder';
+import {existing} from '../../../kit-paths';
 import {allMutants, layOver} from '../../../mutants/lay-over';
 import {shortGrading} from '../../grading/short-grading';
 
@@ -17,8 +18,10 @@ const OF_KIT = [
   'tsconfig.reference.json',
 ];
 
+const LEFT_OUT = existing('harness/extras/site', 'tests/kit');
+
 function isCopied(file: string): boolean {
-  return !['harness/extras/site', 'tests/kit'].some(folder => liesIn(toKitPath(file), folder));
+  return !LEFT_OUT.some(folder => liesIn(toKitPath(file), folder));
 }
 
 describe('a kit without the site', () => {

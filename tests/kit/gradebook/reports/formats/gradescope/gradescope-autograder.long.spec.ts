@@ -21,6 +21,7 @@ import {DEFAULT_POLICY} from '../../../../../../harness/grade/model/policy';
 import {copyFolder} from '../../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../../harness/system/remove-folder.js';
 import {bySize} from '../../../../full-size';
+import {expectNoneToMatch} from '../../../../kit-paths';
 import {eventually} from '../../../../waiting';
 import {shortGrading} from '../../../grading/short-grading';
 
@@ -147,8 +148,8 @@ describe('the Gradescope autograder', () => {
     const names = entries.map(({name}) => name);
     expect(names).to.include.members(['reference/log.ts', 'autograder.json', 'package-lock.json',
       'harness/cli/flotilla.js', 'labs/1-log/lab.ts', 'tests/1-log/own-tests.ts']);
-    expect(names.filter(name => /node_modules|^tests\/kit|\/\.|^results|samples\//.test(name)))
-      .to.deep.equal([]);
+    expectNoneToMatch(names, /node_modules|^tests\/kit|samples\//);
+    expect(names.filter(name => /\/\.|^results/.test(name))).to.deep.equal([]);
     for (const script of ['setup.sh', 'run_autograder']) {
       const file = path.join(top, 'source', script);
       expect(fs.readFileSync(file, 'utf8')).to.match(/^#!\/usr\/bin\/env bash\n/)
