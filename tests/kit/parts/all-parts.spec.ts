@@ -8,7 +8,8 @@ import type {Part} from '../../../harness/parts/declaration';
 import {isScript, listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 
 const scripts = ['harness', 'labs'].flatMap(listKitFiles).filter(isScript);
-const declarations = listKitFiles('harness').filter(file => file.endsWith('/part.ts'));
+const declarations = listKitFiles('harness').filter(file => file.endsWith('/part.ts'))
+  .filter(file => readPart(file) !== undefined);
 
 function readPart(file: string): Part {
   return (require(path.join(root, file)) as {part: Part}).part;

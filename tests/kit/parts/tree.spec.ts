@@ -4,7 +4,7 @@ import path from 'node:path';
 import {importedFiles} from '../../../harness/parts/imports';
 import {liesIn, listKitFiles, listSubfolders} from '../../../harness/parts/kit-files';
 import {existing} from '../kit-paths';
-import {isOfOwnLab} from '../shipped-labs';
+import {isOfOwnLab, ownLabs} from '../shipped-labs';
 
 /** These folders ship with the kit or cut across it, so the harness has no twin of them. */
 const WITHOUT_TWIN = [
@@ -20,6 +20,12 @@ function twinOf(place: string): string {
   return place.replace(/^harness\//, 'tests/kit/');
 }
 
+/** An instructor may keep the specs of her lab in any folder that has its name. */
+function isSpecOfOwnLab(place: string): boolean {
+  const folders = place.split('/');
+  return ownLabs().some(({name, elective = name}) => folders.includes(elective));
+}
+
 /** Lists the files that import from a folder, although they lie outside it. */
 function importersOf(folder: string, among: readonly string[]): readonly string[] {
   existing(folder);
@@ -33,13 +39,15 @@ describe('the kit\'s specs', () => {
     const known = [...listSubfolders('harness').map(twinOf), ...existing(...WITHOUT_TWIN)];
     // Git leaves empty folders behind.
     const others = listSubfolders('tests/kit')
-      .filter(folder => !known.includes(folder) && listKitFiles(folder).length > 0);
+      .filter(folder => !known.includes(folder) && !isSpecOfOwnLab(folder))
+      .filter(folder => listKitFiles(folder).length > 0);
     expect(others, 'see tests/kit/README.md').to.deep.equal([]);
   });
 
   it('lie at the path of the source whose name they have', () => {
     const named = listKitFiles('tests/kit')
       .filter(file => file.endsWith('.spec.ts') && !WITHOUT_TWIN.some(top => liesIn(file, top)))
+      .filter(spec => !isSpecOfOwnLab(spec))
       .map(spec => ({
         spec,
         folders: importedFiles(spec, {withTypes: true})
