@@ -5,22 +5,19 @@
  * Read next: ../../gradebook/commands/course/first-term.long.spec.ts, which follows today's guide.
  */
 import {expect} from 'chai';
-import {zipSync} from 'fflate';
 import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type {Grade} from '../../../../harness/grade/model/grade';
-import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {IS_FULL_SIZE, bySize, itAtFullSize} from '../../full-size';
+import {expectTotalsOfPage, typeTutorial} from '../../gradebook/commands/course/typed-tutorial';
 import {shortGrading} from '../../gradebook/grading/short-grading';
-import {writeFiles} from '../../runner/submission/drawn-skeleton';
 import {EditedKit} from './edited-kit';
-import {Instructor, uploadName} from './instructor';
 import {manualFiles, tryEach} from './pages';
 import type {Excerpt} from './pages';
-import {isBlock, snippetsOn, versionsOfPage} from './snippets';
+import {versionsOfPage} from './snippets';
 
 const LAB_FILES = ['log.ts', 'tests/log.test.ts'];
 
@@ -38,24 +35,11 @@ const USES_BY_SCRIPT: Readonly<Record<string, string>> = {
 /** This script needs GitHub, so ../../grade/recipes/ runs it against a mock. */
 const NEEDS_GITHUB = 'docs/examples/github-pushes.sh';
 
-function solutionZip(): Buffer {
-  const files = LAB_FILES.map(file => [file, Buffer.from(readKitFile(`reference/${file}`))]);
-  return Buffer.from(zipSync(Object.fromEntries(files), {mtime: '2026-10-14T12:00'}));
-}
-
-function followGuide(page: Excerpt): void {
+async function followGuide({text}: Excerpt): Promise<void> {
   const home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-former-term-'));
   try {
-    const zip = solutionZip();
-    const uploads = ['s1', 's2'].map(student => [uploadName(student, '2026-10-14'), zip]);
-    const download = Buffer.from(zipSync(Object.fromEntries(uploads)));
-    writeFiles(home, [['lab1.zip', download], ['s3.zip', zip]]);
-    const instructor = new Instructor(home);
-    for (const {language, text} of snippetsOn(page).filter(isBlock)) {
-      instructor.follow(language, text);
-    }
-    expect(instructor.totals).to.include('s1=8 s2=10 s3=0');
-    expect(instructor.totals.at(-1)).to.match(/^s1=8 s2=8 s3=[1-8]/);
+    await typeTutorial(text, home);
+    expectTotalsOfPage(text, home);
   } finally {
     removeFolder(home);
   }

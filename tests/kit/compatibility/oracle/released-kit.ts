@@ -14,39 +14,23 @@ export interface Kits {
   readonly today: KitProcess;
 }
 
-/**
- * The release asks for core-js, which today's packages lack. It would load a polyfill only for a
- * built-in that Node.js 26 does not have, so an empty package in the folder above will do.
- */
-function leaveOutPolyfills(folder: string): void {
-  const standIn = path.join(folder, '../node_modules/core-js');
-  fs.mkdirSync(standIn, {recursive: true});
-  fs.writeFileSync(path.join(standIn, 'package.json'), '{"name": "core-js", "version": "0.0.0"}');
-  const file = path.join(folder, 'harness/host/newer-built-ins.ts');
-  const text = fs.readFileSync(file, 'utf8');
-  fs.writeFileSync(file, text.replace(/(?<=const POLYFILL_FILES.* = ).*/, '[];'));
-}
-
 /** Call this in a `describe`. The kits are there when its tests run. */
 export function useBothKits(): () => Kits {
-  let scratch = '';
+  let folder = '';
   let kits: Kits | undefined;
   before(async () => {
-    scratch = makeScratchFolder('flotilla-released-');
-    const folder = path.join(scratch, 'kit');
-    fs.mkdirSync(folder);
+    folder = makeScratchFolder('flotilla-released-');
     for (const archive of ['program.tar.br', 'solution.tar.br']) {
       await unpack(fixture(LAST_RELEASE, archive), folder);
     }
     await addLastTests(folder);
-    leaveOutPolyfills(folder);
     const packages = fs.realpathSync(path.join(root, 'node_modules'));
     fs.symlinkSync(packages, path.join(folder, 'node_modules'), 'junction');
     kits = {released: new KitProcess(folder), today: new KitProcess()};
   });
   after(async () => {
     await Promise.all([kits?.released.close(), kits?.today.close()]);
-    removeFolder(scratch);
+    removeFolder(folder);
   });
   return () => kits!;
 }

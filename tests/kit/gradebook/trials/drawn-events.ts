@@ -74,7 +74,7 @@ export const MODELLED_TYPES: readonly EventType[] =
 
 /** The last release has the commands for these. */
 export const RELEASED_TYPES: readonly EventType[] = [
-  ...USUAL_TYPES, 'confirm', 'namesake', 'adjustment', 'reveal', 'refused upload', 'compact',
+  ...MODELLED_TYPES, 'confirm', 'namesake', 'adjustment', 'reveal', 'refused upload', 'compact',
 ];
 
 const anyStudent = fc.nat(11);

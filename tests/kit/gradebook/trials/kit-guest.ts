@@ -62,10 +62,8 @@ function useFakeWorker(turn: Turn): void {
   sinon.replace(grading, 'controlAhead', () => Promise.resolve());
   sinon.replace(grading, 'gradeClass', (submissions, options) =>
     gradeClass(submissions, {grader, ...options}));
-  // Without this setting, the helpers of release 0.12.0 take any download for the whole class's.
-  const trial = {reports: ['csv'], checksDownloads: true};
   load<typeof import('./trial-shortcuts')>('tests/kit/gradebook/trials/trial-shortcuts')
-    .beginShortcuts(trial);
+    .beginShortcuts({reports: ['csv']});
 }
 
 function useFakeTerminal(turn: Turn): void {

@@ -16,7 +16,7 @@ export function listKinds(overview: string): readonly string[] {
   return [...new Set(overview.match(KINDS))];
 }
 
-/** Release 0.12.0 has its codes in the first view. @param status runs `course status WORDS`. */
+/** Reads the overview, and then each kind's view. @param status runs `course status WORDS`. */
 export async function askForCodes(
   status: (words: readonly string[]) => Promise<string>,
 ): Promise<readonly string[]> {

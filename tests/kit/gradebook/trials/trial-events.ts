@@ -135,7 +135,7 @@ export class EventStaff {
   }
 
   private async type(words: readonly string[]): Promise<string> {
-    // The count decides the points of later work, and an earlier release has no `status KIND`.
+    // The count decides the points of later work, and two kits may list different kinds of items.
     if (words[0] !== 'status' || words[1] === '--course') this.commandCount++;
     const {now, edition, answer} = this;
     const {code, out, err} = await this.kit.flotilla(['course', ...words], {now, edition, answer});

@@ -2,12 +2,9 @@
  * Types docs/first-term.md, and checks its output and the numbers of docs/how-grades-work.md.
  *
  * The release skips its proof, because ../../../install/installed-kit.long.spec.ts tests that.
- * Read next: terminal-session.ts.
+ * Read next: typed-tutorial.ts.
  */
 import {expect} from 'chai';
-import {parse} from 'csv-parse/sync';
-import {marked} from 'marked';
-import type {Tokens} from 'marked';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -22,7 +19,7 @@ import {WrongUse} from '../../../../../harness/system/wrong-use';
 import {flotilla} from '../../../cli/run-flotilla';
 import {shortGrading} from '../../grading/short-grading';
 import {writeFiles} from '../../../runner/submission/drawn-skeleton';
-import {expectQuoted, runInTerminal, splitWords} from './terminal-session';
+import {expectTotalsOfPage, readTable, typeTutorial} from './typed-tutorial';
 
 const TUTORIAL = readKitFile('docs/first-term.md');
 const EXPLANATION = readKitFile('docs/how-grades-work.md');
@@ -36,34 +33,6 @@ const SOLUTION: readonly (readonly [string, Buffer | string])[] = [
   ['tests/log.test.ts', readKitFile('reference/tests/log.test.ts')],
 ];
 
-/** Each block of commands must have a block with its output after it. */
-async function typeTutorial(clone: string): Promise<void> {
-  const blocks = marked.lexer(TUTORIAL).filter(token => token.type === 'code') as Tokens.Code[];
-  let folder = clone;
-  while (blocks.length > 0) {
-    const [typed, output] = blocks.splice(0, 2);
-    expect([typed?.lang, output?.lang], typed?.text).to.deep.equal(['', 'text']);
-    let screen = '';
-    for (const line of typed!.text.split('\n')) {
-      const [first, second, ...words] = splitWords(line);
-      if (first === 'cd') {
-        folder = path.resolve(folder, second!);
-        continue;
-      }
-      expect([first, second]).to.deep.equal(['npx', 'flotilla']);
-      if (words[1] === 'release') words.push('--no-proof');
-      screen += await runInTerminal(words, {folder, quoted: output!.text});
-    }
-    expectQuoted(screen, output!.text);
-  }
-}
-
-function readTable(page: string, firstTitle: string): string[][] {
-  const tables = marked.lexer(page).filter(token => token.type === 'table') as Tokens.Table[];
-  const {rows} = tables.find(({header}) => header[0]!.text === firstTitle)!;
-  return rows.map(row => row.map(({text}) => text));
-}
-
 function listNumbers(text: string): number[] {
   return [...text.matchAll(/\d+(?:\.\d+)?/g)].map(([number]) => Number(number));
 }
@@ -76,15 +45,12 @@ describe('the tutorial', () => {
 
   before(async () => {
     home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-first-term-'));
-    fs.mkdirSync(at('clone'));
-    await typeTutorial(at('clone'));
+    await typeTutorial(TUTORIAL, home);
   });
   after(() => removeFolder(home));
 
   it('ends with the totals and the feedback page that it shows', () => {
-    const totals = parse<Record<string, string>>(read('results/totals.csv'), {columns: true});
-    expect(readTable(TUTORIAL, 'student name'))
-      .to.deep.equal(totals.map(row => [row['student name'], row['total'], row['note']]));
+    expectTotalsOfPage(TUTORIAL, home);
     expect(read('results/feedback/s3.html').replace(/<[^>]*>/g, ''))
       .to.include('Kim Lee: 5.8 of 8').and.include('You explained the mistake well.');
     expect(read('results/report/index.html')).to.include('The log loses entries');

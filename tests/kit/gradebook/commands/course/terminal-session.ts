@@ -1,7 +1,7 @@
 /**
  * Types a page's command as if in a terminal, and compares what the page quotes with the screen.
  *
- * Read next: first-term.long.spec.ts.
+ * Read next: typed-tutorial.ts.
  */
 import {expect} from 'chai';
 import {spawn} from 'node:child_process';
