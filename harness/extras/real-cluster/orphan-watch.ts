@@ -11,9 +11,11 @@ import {Worker} from 'node:worker_threads';
 
 const LOOK_EVERY_MS = 500;
 
-// The parent may be gone when the thread starts, so its number is read here.
+/** The parent may be gone when the thread starts, so its number is read here. */
+const PARENT = process.ppid;
+
 const WATCH = `
-  const parent = ${process.ppid};
+  const parent = ${PARENT};
   const isThere = () => {
     try {
       return process.kill(parent, 0);
@@ -30,6 +32,10 @@ const WATCH = `
     }
   }, ${LOOK_EVERY_MS});
 `;
+
+export function hasAnotherParent(): boolean {
+  return process.ppid !== PARENT;
+}
 
 export function watchForOrphanhood(): void {
   // The thread would inherit `-r register.js`, which doubles the cost of its start.

@@ -8,7 +8,7 @@
 import type {Fault} from '../../host/box';
 import {FolderInUse} from '../../system/folder-lock';
 import {endOwnGroup} from '../../system/processes/process-group';
-import {watchForOrphanhood} from './orphan-watch';
+import {hasAnotherParent, watchForOrphanhood} from './orphan-watch';
 import {PortTaken} from './real-sockets';
 import type {RespFrontEnd} from './redis/front-end';
 import {EXIT} from './server-options';
@@ -123,8 +123,8 @@ function leaveWith(code: number, line: string): void {
   const ending: ServerReport = {kind: 'ending', line};
   if (!process.connected) endOwnGroup();
   process.send?.(ending, (error: Error | null) => {
-    // The cluster ends a server's program. A failed message shows that the cluster is gone.
-    if (error) endOwnGroup();
+    // The cluster ends a server's program. A dying cluster's channel may still take the message.
+    if (error || hasAnotherParent()) endOwnGroup();
     process.exit(code);
   });
 }

@@ -10,7 +10,7 @@ import {isRunning} from '../real-cluster';
 const ORPHAN_SERVER = path.join(__dirname, 'fixtures/orphan-server.js');
 
 describe('a server whose cluster has just been killed', () => {
-  for (const habit of ['reports', 'fails', 'hangs']) {
+  for (const habit of ['reports', 'fails', 'fails while its channel is open', 'hangs']) {
     it(`ends with its program if it ${habit}`, async function () {
       if (process.platform === 'win32') skipBecause(this, 'needs signals');
       const cluster = spawn(process.execPath, [ORPHAN_SERVER, habit]);
