@@ -16,6 +16,8 @@ export interface Moment {
   readonly edition?: number;
   /** Staff are at a terminal, and give this answer to a question. */
   readonly answer?: 'yes' | 'no' | undefined;
+  /** The kit writes only these of its usual reports. The default is 'csv'. */
+  readonly reports?: readonly string[];
 }
 
 /** Loads a module of the process's kit, by its path from the kit's root. */
@@ -46,6 +48,7 @@ interface Turn {
   out: string;
   err: string;
   kitDigest: string;
+  reports: readonly string[];
   answer?: Moment['answer'];
 }
 
@@ -63,7 +66,7 @@ function useFakeWorker(turn: Turn): void {
   sinon.replace(grading, 'gradeClass', (submissions, options) =>
     gradeClass(submissions, {grader, ...options}));
   load<typeof import('./trial-shortcuts')>('tests/kit/gradebook/trials/trial-shortcuts')
-    .beginShortcuts({reports: ['csv']});
+    .beginShortcuts(turn);
 }
 
 function useFakeTerminal(turn: Turn): void {
@@ -100,6 +103,7 @@ function useFakeClock(): sinon.SinonFakeTimers {
 async function obey(order: Order, turn: Turn, clock: sinon.SinonFakeTimers): Promise<Ran> {
   Object.assign(turn, {code: 0, out: '', err: '', kitDigest: `edition ${order.edition ?? 1}`});
   turn.answer = order.answer;
+  turn.reports = order.reports ?? ['csv'];
   clock.setSystemTime(order.now);
   if ('words' in order) {
     await load<typeof import('../../../../harness/cli/main')>('harness/cli/main').main(order.words);
@@ -110,7 +114,7 @@ async function obey(order: Order, turn: Turn, clock: sinon.SinonFakeTimers): Pro
 }
 
 function serve(): void {
-  const turn = {code: 0, out: '', err: '', kitDigest: ''};
+  const turn = {code: 0, out: '', err: '', kitDigest: '', reports: []};
   const clock = useFakeClock();
   useFakeWorker(turn);
   useFakeTerminal(turn);

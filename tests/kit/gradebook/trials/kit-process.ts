@@ -1,7 +1,7 @@
 /**
  * Runs the commands of today's kit or of an earlier release, all in one process of that kit.
  *
- * Only the worker and the clock are fake. Of the usual reports, only the CSV files are written.
+ * Only the worker and the clock are fake. A command writes only the reports that it is asked for.
  * Read next: kit-guest.ts, the process.
  */
 import {parse} from 'csv-parse/sync';
