@@ -18,7 +18,6 @@ import type {LateHours} from './late-rule';
 import {isAwaitingTime} from './awaiting-time';
 import type {Reveal, Visibility} from './policy';
 import {labLines, sumOfLines} from './score-sheet';
-import type {RulePoints} from './score-sheet';
 
 /** Why a scenario did not pass. */
 export type Cause =
@@ -111,8 +110,6 @@ export interface LabGrade extends Pick<BrokenLab, 'missingFiles'> {
   readonly capped?: Capped;
   /** The points that step points add to those of `scenarios`, per part. Absent if none. */
   readonly stepGains?: readonly StepGain[];
-  /** The points of the policy's further rules. They are not in `points`. Absent if none. */
-  readonly rulePoints?: readonly RulePoints[];
   /** Absent if nobody can tell, or if the failures are an earlier lab's. */
   readonly fixFirst?: FunctionToFix;
   /** The kit's compiled code in any file of the hand-in that counts. It changes no points. */

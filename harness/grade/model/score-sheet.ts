@@ -5,23 +5,13 @@
  * Each lab is rounded to hundredths, and an override is never rounded.
  * Does not: keep a sheet. A stored one would give away hidden tests, so feedback calls these
  * functions on the smaller grade that a student may see.
- * Read next: gradebook/reports/formats/line-words.ts, which words the lines;
- * gradebook/points/lab-rules.ts.
+ * Read next: cells.ts; gradebook/reports/formats/line-words.ts, which words the lines.
  */
 import {roundPoints} from '../../scenario/points';
 import {gradedExtras} from './extras';
 import type {GradedExtra} from './extras';
 import type {Grade, LabAdjustment, LabGrade, Lateness} from './grade';
 import type {AttemptResult} from './lab-account';
-
-/** The points that a rule of the policy adds to a lab, or takes off. */
-export interface RulePoints {
-  /** The rule's name in rows and columns, such as 'style bonus'. */
-  readonly rule: string;
-  readonly points: number;
-  /** A phrase for the student. It names nobody, because anonymous and shared pages show it. */
-  readonly reason: string;
-}
 
 /** Each kind of line has its own data as a reason. */
 export interface LineReasons {
@@ -31,7 +21,6 @@ export interface LineReasons {
   readonly ungraded: undefined;
   /** The exam, the hunt, or one of the course's own columns. */
   readonly extra: GradedExtra;
-  readonly rule: RulePoints;
   readonly lateness: Lateness;
   readonly adjustment: LabAdjustment;
   /** An adjustment may be finer than its lab's hundredths. */
@@ -109,9 +98,6 @@ export function labLines(grade: LabFacts, lab: number): readonly ScoreLine[] {
     lines.push({kind: 'ungraded', lab, points: 0, state: 'final', reason: undefined});
   } else if (grade.notGraded?.includes(lab)) {
     lines.push({kind: 'ungraded', lab, points: 0, state: 'open', reason: undefined});
-  }
-  for (const reason of graded?.rulePoints ?? []) {
-    lines.push({kind: 'rule', lab, points: reason.points, state, reason});
   }
   for (const reason of grade.late) {
     if (reason.lab !== lab) continue;

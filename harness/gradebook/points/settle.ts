@@ -23,8 +23,6 @@ import type {Grade, LabGrade, OwnDueDate} from '../../grade/model/grade';
 import type {LabAccount} from '../../grade/model/lab-account';
 import type {Policy, StudentPolicy} from '../../grade/model/policy';
 import {scoreSheet} from '../../grade/model/score-sheet';
-import {LAB_RULES, applyLabRules} from './lab-rules';
-import type {LabRule} from './lab-rules';
 import {countLateDays} from './time/late-days';
 import type {LateDays} from './time/late-days';
 import {listAttempts} from './list-attempts';
@@ -56,8 +54,6 @@ export interface Unsettled extends DueFor {
   readonly answers?: AnswersByKind;
   /** Points by hand, the oldest first. */
   readonly adjustments?: readonly Adjustment[];
-  /** The default is the kit's own. */
-  readonly labRules?: readonly LabRule[];
 }
 
 export type Settled = Pick<Grade,
@@ -135,9 +131,7 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
     ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };
   const {adjustments = []} = extras;
-  const {labRules = LAB_RULES} = unsettled;
-  const adjusted = graded.map(handIns => withAdjustment(handIns.map(handIn =>
-    ({...handIn, grade: applyLabRules(handIn, ownPolicy, labRules)})), adjustments));
+  const adjusted = graded.map(handIns => withAdjustment(handIns, adjustments));
   const charged = chooseHandIns(adjusted, ownPolicy,
     {excusedDays, adjustments, typeErrors: unsettled.typeErrors});
   const {choice: {counted, late, ...timeLeft}, typeErrors, typePenalty} = charged;
@@ -186,8 +180,7 @@ function withAdjustment(
   handIns: readonly HandedIn[], adjustments: LabAdjustments,
 ): readonly HandedIn[] {
   const ofLab = adjustments.filter(({lab}) => lab === handIns[0]?.grade.lab);
-  return handIns.map(handIn =>
-    ({...handIn, adjustment: sumOf([...ofLab, ...handIn.grade.rulePoints ?? []], 'points')}));
+  return handIns.map(handIn => ({...handIn, adjustment: sumOf(ofLab, 'points')}));
 }
 
 /** A column counts for a student once they have points in it. */

@@ -85,7 +85,7 @@ function anonymizeLab(lab: LabGrade): LabGrade {
   return {
     ...pick(lab, [
       'lab', 'name', 'title', 'points', 'pointsMost', 'checksum', 'counted', 'ownPoints',
-      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater', 'missingFiles', 'rulePoints',
+      'standInPoints', 'capped', 'stepGains', 'mayBeCappedLater', 'missingFiles',
     ]),
     scenarios: lab.scenarios.map(anonymizeTest),
     ...definedFields({

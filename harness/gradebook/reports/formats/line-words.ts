@@ -44,11 +44,6 @@ const WORDS: {readonly [Kind in LineKind]: (line: ScoreLine<Kind>) => LineWords}
     title: `${reason.heading} · ${reason.subject}`,
     sentence: () => `${reason.heading}: ${points} of ${pointsMost} points.`,
   }),
-  'rule': ({lab, points, reason: {rule, reason}}) => ({
-    name: rule,
-    title: `Lab ${lab}: ${rule}`,
-    sentence: () => `Lab ${lab}: ${rule} of ${signed(points)} (${reason}).`,
-  }),
   'lateness': ({lab, reason}) =>
     ({name: LATE, title: `Lab ${lab} was late`, sentence: () => lateLine(reason)}),
   'adjustment': ({reason}) =>

@@ -8,7 +8,7 @@
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../../host/json';
 import {studentsOf} from '../../../grade/model/grade';
-import type {Grade, LabAdjustment, LabGrade, StaffComment} from '../../../grade/model/grade';
+import type {Grade, LabAdjustment, StaffComment} from '../../../grade/model/grade';
 import {describePassedOver} from '../../../grade/model/lab-account';
 import {withoutConfirmations} from '../../points/confirmations';
 import {NO_FILES, NO_SUMS, pickFileFacts} from '../assignment-part';
@@ -52,21 +52,11 @@ export function findSharedPart(group: GroupUpload): AssignmentPart {
 }
 
 /** An excused member has no result. The page must not give that away, so it has the others'. */
-function findSharedResult({members, hasOutsider}: GroupUpload, lab: number): Grade['labs'] {
+function findSharedResult({members}: GroupUpload, lab: number): Grade['labs'] {
   const results = members
     .filter(({excused = []}) => !excused.includes(lab))
     .map(({labs}) => labs.filter(own => own.lab === lab).map(({handIns: _all, ...own}) => own));
-  // A rule's points may depend on a member's own due date.
-  const withRules = hasOutsider ? [] : intersect(results);
-  return withRules.length > 0 ? withRules : intersect(results.map(own => own.map(withoutRules)));
-}
-
-function withoutRules({rulePoints: _own, earlierStage, ...lab}: LabGrade): LabGrade {
-  return {...lab, ...earlierStage && {earlierStage: withoutRules(earlierStage)}};
-}
-
-function listRulePoints({labs}: Grade): readonly OfLab[] {
-  return labs.flatMap(({lab, rulePoints = []}) => rulePoints.map(own => ({lab, ...own})));
+  return intersect(results);
 }
 
 /** Lists the members of whom the group's page lacks an override, or facts about its labs. */
@@ -84,7 +74,6 @@ export function listPersonalParts(
       ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])
         .map(entry => (list === 'refusals' ? {...entry, reason: undefined} : entry))),
       ...subtract(listShownComments(member), shared.comments),
-      ...subtract(listRulePoints(member), listRulePoints(shared)),
     ];
     const facts = [unshared.filter(({lab = 0}) => group.labs.includes(lab)), override].flat();
     return facts.length === 0 ? [] : {member, facts};

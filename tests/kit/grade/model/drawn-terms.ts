@@ -4,7 +4,6 @@ import type {LabFound} from '../../../../harness/grade/model/found';
 import type {Grade} from '../../../../harness/grade/model/grade';
 import {DEFAULT_POLICY} from '../../../../harness/grade/model/policy';
 import type {Policy} from '../../../../harness/grade/model/policy';
-import type {LabRule} from '../../../../harness/gradebook/points/lab-rules';
 import {settle} from '../../../../harness/gradebook/points/settle';
 import {foundLab, foundScenario, madeGrade} from '../../gradebook/grading/made-grades';
 
@@ -24,7 +23,6 @@ interface Term {
   /** Each error costs 4 points. */
   readonly typeErrorCount: number;
   readonly hasExtras: boolean;
-  readonly hasBonus: boolean;
   /** True if the hidden tests are shown only after the due date. */
   readonly isStaged: boolean;
   readonly override: number | undefined;
@@ -32,7 +30,7 @@ interface Term {
 
 export const PLAIN_TERM: Term = {
   labs: [{passedCount: 3, passesHidden: true, days: 0}], adjustments: [], daysFree: 0,
-  typeErrorCount: 0, hasExtras: false, hasBonus: false, isStaged: false, override: undefined,
+  typeErrorCount: 0, hasExtras: false, isStaged: false, override: undefined,
 };
 
 const anyLab = fc.record({
@@ -48,16 +46,9 @@ export const anyTerm: fc.Arbitrary<Term> = fc.record({
   daysFree: fc.nat(2),
   typeErrorCount: fc.nat(4),
   hasExtras: fc.boolean(),
-  hasBonus: fc.boolean(),
   isStaged: fc.boolean(),
   override: fc.constantFrom(undefined, undefined, undefined, 0, 12, 7.125),
 });
-
-/** Its size depends on the tests, so it could give away a hidden one. */
-const earlyBonus: LabRule = ({lab, submittedAt, dueAt}) => {
-  if (Date.parse(submittedAt!) >= Date.parse(dueAt!)) return undefined;
-  return {rule: 'early bonus', points: lab.points / 10, reason: 'handed in early'};
-};
 
 const noonOf = (day: number): string => new Date(Date.UTC(2026, 10, 10 + day, 12)).toISOString();
 
@@ -82,7 +73,7 @@ function policyFor({daysFree, isStaged}: Term): Policy {
 }
 
 export function gradeTerm(term: Term): Grade {
-  const {labs, adjustments, typeErrorCount, hasExtras, hasBonus, override} = term;
+  const {labs, adjustments, typeErrorCount, hasExtras, override} = term;
   const quiz = {points: 4, file: 'quiz.csv', lines: [{names: ['kim'], right: 1, questions: 3}]};
   const marks = hasExtras ? [{column: 'design', points: 3.5}] : [];
   const settled = settle({
@@ -93,7 +84,6 @@ export function gradeTerm(term: Term): Grade {
     typeErrors: Array.from({length: typeErrorCount}, () => 'log.ts:1 an error'),
     adjustments: [...adjustments, ...marks].map(mark => ({...mark, reason: 'by hand'})),
     answers: {quiz: {right: 1, questions: 3}},
-    labRules: hasBonus ? [earlyBonus] : [],
   }, {...policyFor(term), ...hasExtras && {quiz}});
   const missed = labs.flatMap((lab, n) => (lab ? [] : n + 1));
   return madeGrade('kim', {...settled, ...missed.length > 0 && {missed, notGraded: missed}});

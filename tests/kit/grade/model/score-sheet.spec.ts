@@ -8,23 +8,18 @@ import {scoreSheet} from '../../../../harness/grade/model/score-sheet';
 import {anonymizeGrade} from '../../../../harness/gradebook/reports/anonymous-grade';
 import {AT_ONCE, feedbackOf} from '../../../../harness/gradebook/reports/feedback';
 import {gradesCsv} from '../../../../harness/gradebook/reports/formats/grades-csv';
-import {gradeTable} from '../../../../harness/gradebook/reports/grade-table';
 import {labArithmetic} from '../../../../harness/gradebook/reports/html/student/lab-points';
 import {totalTab} from '../../../../harness/gradebook/reports/html/student/total-tab';
-import {findSharedPart, listPersonalParts}
-  from '../../../../harness/gradebook/reports/formats/shared-feedback';
 import {html} from '../../../../harness/feedback/report/markup';
 import {bySize} from '../../full-size';
 import {PLAIN_TERM, anyTerm, gradeTerm} from './drawn-terms';
 import {context} from '../../gradebook/reports/formats/example-grades';
-import {problemsOf} from '../../gradebook/reports/formats/grade-schema';
 import {oneFormat} from '../../gradebook/reports/formats/one-format';
 
 type Row = Readonly<Record<string, string>>;
 
 const RUNS = {seed: 1, numRuns: bySize({usual: 120, full: 3_000})};
 const READER = {isStaff: false, studentName: 'Kim', replayCommand: () => undefined};
-const BONUS = 'early bonus';
 
 const addUp = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const write = (format: string, grade: Grade): string => oneFormat(format).write(grade).text;
@@ -55,8 +50,7 @@ function totalByManual(grade: Grade): number {
   const cells = [1, 2, 3].map(lab => {
     const ofLab = (list: readonly {lab: number; points: number}[] = []): number =>
       sumOf(list.filter(own => own.lab === lab), 'points');
-    const ofRules = sumOf(grade.labs.find(own => own.lab === lab)?.rulePoints ?? [], 'points');
-    const sum = ofLab(grade.labs) + ofRules - ofLab(grade.late) + ofLab(grade.adjustments);
+    const sum = ofLab(grade.labs) - ofLab(grade.late) + ofLab(grade.adjustments);
     return Math.max(0, roundPoints(sum));
   });
   const extras = sumOf([grade.quiz ?? [], grade.columns ?? []].flat(), 'points');
@@ -76,7 +70,7 @@ describe('the lines of a score sheet', () => {
     const lines = terms.flatMap(term => scoreSheet(gradeTerm(term)).lines);
     const kinds = lines.map(({kind, lab}) => (lab === undefined ? kind : `lab's ${kind}`));
     expect([...new Set(kinds)]).to.have.members([
-      ...['tests', 'ungraded', 'rule', 'lateness', 'adjustment', 'rounding', 'floor']
+      ...['tests', 'ungraded', 'lateness', 'adjustment', 'rounding', 'floor']
         .map(kind => `lab's ${kind}`),
       'extra', 'type errors', 'floor', 'override',
     ]);
@@ -99,7 +93,7 @@ describe('the lines of a score sheet', () => {
     const cell = (title: string): number => Number(grades[title] ?? 0);
     expect(addUp(Object.values(totals).slice(1, -2).map(Number)))
       .to.be.closeTo(grade.total, 1e-8);
-    const given = addUp(['points', 'by hand', BONUS, 'raised to 0'].map(cell));
+    const given = addUp(['points', 'by hand', 'raised to 0'].map(cell));
     expect(given - cell('type penalty') - cell('late penalty'))
       .to.be.closeTo(totalByManual({...grade, override: undefined!}), 1e-8);
     expect(Math.abs(Number(totals['type penalty'] ?? 0)))
@@ -130,7 +124,7 @@ describe('the lines of a score sheet', () => {
       const read = (pattern: RegExp): number =>
         addUp([...output!.matchAll(pattern)].map(([, points]) => Number(points)));
       const given = read(/ {2}([\d.]+) of \d+\b(?! answers)/g) + read(/(\S+) from the instr/g) +
-        read(/bonus of (\S+)/g) + read(/gives back (\S+)/g);
+        read(/gives back (\S+)/g);
       const rounding = 0.005 * (output!.match(/is rounded/g)?.length ?? 0);
       expect(score).to.equal(grade.total);
       expect(given - read(/([\d.]+) points? off/g)).to.be.closeTo(grade.total, rounding + 1e-8);
@@ -180,38 +174,5 @@ describe('an override of a total that waits for a time', () => {
   it('still makes the row of totals.csv add up', () => {
     const grade = {...gradeTerm({...PLAIN_TERM, override: 7}), awaitingTime: [1]};
     expect(Object.values(readCsv('totals.csv', grade)).slice(1, -1)).to.deep.equal(['', '7', '7']);
-  });
-});
-
-describe('a further rule of the policy', () => {
-  const early = {...PLAIN_TERM, hasBonus: true, labs: [{...PLAIN_TERM.labs[0]!, days: -2}]};
-  const grade = gradeTerm(early);
-  const groupOf = (...members: Grade[]): Parameters<typeof findSharedPart>[0] =>
-    ({name: 'pair', files: [], members, labs: [1], commonLabs: [1], hasOutsider: false});
-
-  it('is named in every format', () => {
-    expect(grade.total).to.equal(11);
-    for (const text of [
-      ...['json', 'junit', 'classroom', 'gradescope'].map(format => write(format, grade)),
-      readCsv('totals.csv', grade)['note'], Object.keys(readCsv('grades.csv', grade)).at(-1),
-      gradeTable([grade], []).join(), String(html`${totalTab(anonymizeGrade(grade), READER)}`),
-    ]) expect(text).to.include(BONUS);
-    expect(problemsOf(JSON.parse(write('json', {...grade, digest: ''})))).to.deep.equal([]);
-  });
-
-  it('gets a later row on Gradescope if hidden tests change its points', () => {
-    const {output, tests} = JSON.parse(write('gradescope', gradeTerm({...early, isStaged: true})));
-    expect(output).to.include(`${BONUS} of +0.8`);
-    expect(tests.at(-1).visibility).to.equal('after_due_date');
-    expect(tests.at(-1).output).to.include(`${BONUS} of +1`);
-  });
-
-  it("is on a group's page only if all members have it", () => {
-    const without = gradeTerm(PLAIN_TERM);
-    expect(settledPoints(findSharedPart(groupOf(grade, grade)), 1)).to.equal(11);
-    expect(listPersonalParts(groupOf(grade, grade))).to.deep.equal([]);
-    expect(settledPoints(findSharedPart(groupOf(grade, without)), 1)).to.equal(10);
-    expect(listPersonalParts(groupOf(grade, without)).map(({member}) => member))
-      .to.deep.equal([grade]);
   });
 });

@@ -13,15 +13,13 @@
  */
 import {gradedExtras} from '../../../../grade/model/extras';
 import type {GradedExtra} from '../../../../grade/model/extras';
-import type {Grade, LabGrade} from '../../../../grade/model/grade';
+import type {Grade} from '../../../../grade/model/grade';
 import {plainText, TEXT_MOST} from '../../../model/plain-text';
 import {waitsForSandbox} from '../../../../grade/model/sandbox-identity';
-import {labLines} from '../../../../grade/model/score-sheet';
-import {AT_ONCE, scoreSeenTests} from '../../feedback';
 import {NOT_GRADED_YET} from '../../remarks';
 import {groupText} from '../groups';
 import type {ScenarioGroup} from '../groups';
-import {lateLine, wordLine} from '../line-words';
+import {lateLine} from '../line-words';
 import {lateLineSoFar, summaryOf} from '../summary';
 import {listVisibilities, splitIntoRows} from './lab-rows';
 
@@ -74,7 +72,6 @@ export function gradescopeResults(
       ...testsThatFit(rows.flatMap(({groups}) => groups)),
       ...rows.flatMap(({others}) => others),
       ...listLatenessTests(feedback),
-      ...feedback.labs.flatMap(lab => listRuleTests(feedback, lab)),
       ...gradedExtras(feedback).map(extraTest),
     ],
     extra_data: {
@@ -141,20 +138,6 @@ function listLatenessTests(grade: Grade): readonly GradescopeTest[] {
       visibility: listVisibilities(lab).at(-1)!, tags: [`lab ${late.lab}`, 'lateness'],
     };
   });
-}
-
-/** Corrects the summary's lines on further rules in the same way. */
-function listRuleTests({override}: Grade, lab: LabGrade): readonly GradescopeTest[] {
-  const [soFar, inTheEnd] = [scoreSeenTests(lab, AT_ONCE), lab].map(stage =>
-    labLines({labs: [stage], late: []}, lab.lab).filter(({kind}) => kind === 'rule')
-      .map(line => wordLine(line).sentence()).join('\n'));
-  if (override !== undefined || soFar === inTheEnd) return [];
-  return [{
-    name: `Lab ${lab.lab} · further points, with the later tests`, score: 0, max_score: 0,
-    status: 'passed',
-    output: `${inTheEnd || 'None.'}\nThis replaces the lab's further points at the top.`,
-    visibility: listVisibilities(lab).at(-1)!, tags: [`lab ${lab.lab}`, 'rules'],
-  }];
 }
 
 /** No test, but Gradescope shows points only beside one. */
