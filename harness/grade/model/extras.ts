@@ -116,9 +116,3 @@ export function extrasOfClass(
     return part === undefined ? [] : [{...extra, pointsMost: part.pointsMost}];
   });
 }
-
-/** Points that all extras of these grades are worth together. */
-export function worthOfExtras(grades: readonly ExtraGrades[]): number {
-  return [...extrasOfClass(grades), ...columnsOfClass(grades)]
-    .reduce((sum, {pointsMost}) => sum + pointsMost, 0);
-}

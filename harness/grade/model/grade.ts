@@ -11,6 +11,7 @@ import type {FailureCard} from '../../feedback/failure/failure-card';
 import type {Verdict} from '../../scenario/outcome';
 import {roundPoints} from '../../scenario/points';
 import type {StepGain} from '../../scenario/points';
+import type {GradeCell} from './cells';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
 import type {LabAccount, LabRefusal} from './lab-account';
@@ -305,6 +306,8 @@ export interface Grade {
   /** Sentences that say which attempt each file is from; absent if all are from one. */
   readonly fileOrigins?: readonly string[];
   readonly labs: readonly LabGrade[];
+  /** The state of each lab, column, exam and hunt. The lists of labs below follow from these. */
+  readonly cells?: readonly GradeCell[];
   /** Present only if `grade-one` was stopped before its end. The finished labs count. */
   readonly unfinished?: Unfinished;
   /** Numbers of labs in which others were graded and this submission never was. */
@@ -325,12 +328,13 @@ export interface Grade {
   readonly excused?: readonly number[];
   /** The sum over the labs, the quiz, the hunt and the course's own columns. */
   readonly points: number;
+  /** The maximum of the score sheet (score-sheet.ts). */
   readonly pointsMost: number;
   /** Absent unless the policy gives points for it, and some students have answers. */
   readonly quiz?: ExtraGrade;
   /** Absent unless the policy gives points for it, and some students have stories. */
   readonly hunt?: ExtraGrade;
-  /** The course's own columns in which the student has points. */
+  /** The course's own columns in which the student has a mark, or a 0 with her missed lab. */
   readonly columns?: readonly ColumnGrade[];
   /** They are in `total`, and not in `points`. */
   readonly adjustments?: readonly LabAdjustment[];

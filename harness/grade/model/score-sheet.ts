@@ -1,5 +1,5 @@
 /**
- * Turns a grade into its score sheet: the lines that add up to its total.
+ * Turns a grade into its score sheet: the lines that add up to its total, and its maximum.
  *
  * Promises: pure. A lab's lines add up to its cell in a gradebook, and all lines to the total.
  * Each lab is rounded to hundredths, and an override is never rounded.
@@ -8,6 +8,7 @@
  * Read next: cells.ts; gradebook/reports/formats/line-words.ts, which words the lines.
  */
 import {roundPoints} from '../../scenario/points';
+import type {GradeCell} from './cells';
 import {gradedExtras} from './extras';
 import type {GradedExtra} from './extras';
 import type {Grade, LabAdjustment, LabGrade, Lateness} from './grade';
@@ -55,13 +56,15 @@ export interface ScoreSheet {
   /** The sum of the tests and extras. */
   readonly earned: number;
   readonly total: number;
+  /** The worth of the cells that are graded, missed or due. */
+  readonly pointsMost: number;
 }
 
 type LabFacts =
   Pick<Grade, 'labs' | 'late' | 'adjustments' | 'missed' | 'notGraded' | 'awaitingTime'>;
 
 type SheetFacts = LabFacts &
-  Pick<Grade, 'quiz' | 'hunt' | 'columns' | 'typeErrors' | 'typePenalty' | 'override'>;
+  Pick<Grade, 'cells' | 'quiz' | 'hunt' | 'columns' | 'typeErrors' | 'typePenalty' | 'override'>;
 
 export function scoreSheet(grade: SheetFacts): ScoreSheet {
   const {typeErrors, typePenalty, override} = grade;
@@ -83,7 +86,42 @@ export function scoreSheet(grade: SheetFacts): ScoreSheet {
     lines.push({kind: 'override', points, state: 'final', reason: override});
   }
   const earned = roundPoints(sumOfLines(lines.filter(line => !isChange(line))));
-  return {lines, earned, total: override?.points ?? total};
+  // A lab's line has only the tests that its reader may see, so its cell's worth would be too high.
+  const pointsMost = sumOfMaxima([...lines, ...grade.cells?.filter(isUnearnedLab) ?? []]);
+  return {lines, earned, total: override?.points ?? total, pointsMost};
+}
+
+function isUnearnedLab({key, state}: GradeCell): boolean {
+  return typeof key === 'number' && (state === 'missed' || state === 'due');
+}
+
+function sumOfMaxima(parts: readonly {readonly pointsMost?: number}[]): number {
+  return roundPoints(parts.reduce((sum, {pointsMost = 0}) => sum + pointsMost, 0));
+}
+
+type SheetSums = Pick<Grade, 'cells' | 'total' | 'pointsMost' | 'override'>;
+
+/** Returns the maximum that the student would have without her excuses. */
+export function scaledMaximum({cells = [], pointsMost}: SheetSums): number {
+  return sumOfMaxima([{pointsMost}, ...cells.filter(({wouldCount}) => wouldCount)]);
+}
+
+/**
+ * Returns the total for a platform, whose column has one maximum for everybody. It makes up only
+ * for excuses, because maxima also differ when somebody hands in early or has an extension.
+ *
+ * @returns 'excused' if she is excused from everything that counts so far.
+ */
+export function scaleTotal(grade: SheetSums): number | 'excused' {
+  const {total, pointsMost, override} = grade;
+  if (override !== undefined || !grade.cells?.some(({wouldCount}) => wouldCount)) return total;
+  return pointsMost === 0 ? 'excused' : roundPoints(total * scaledMaximum(grade) / pointsMost);
+}
+
+/** True if a platform gets her points out of a higher maximum than her own. */
+export function isScaled(grade: SheetSums): boolean {
+  const {pointsMost, override} = grade;
+  return override === undefined && pointsMost > 0 && scaledMaximum(grade) > roundPoints(pointsMost);
 }
 
 /** Returns the part of the sheet that makes one lab's cell. */

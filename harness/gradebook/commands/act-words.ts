@@ -5,6 +5,7 @@
  */
 import {listConfirmedCodes, mayConfirmByText} from '../points/confirmations';
 import {signed} from '../reports/remarks';
+import {excusedKey} from '../journal/acts';
 import type {
   ActLine, AdjustEntry, ConfirmedItem, ExcuseEntry, StudentReference,
 } from '../journal/acts';
@@ -80,10 +81,13 @@ function confirmationInWords(codes: readonly string[], items: readonly Confirmed
 
 function excuseInWords(entries: readonly ExcuseEntry[]): string {
   const byStudent = Map.groupBy(entries, ({who}) => whoInWords(who));
-  const listLabs = (student: string): string =>
-    byStudent.get(student)!.map(({lab}) => lab).join(', ');
-  const parts = [...Map.groupBy(byStudent.keys(), listLabs)]
-    .map(([labs, students]) => `${students.join(', ')} from lab ${labs}`);
+  const listCells = (student: string): string => {
+    const keys = byStudent.get(student)!.map(excusedKey);
+    // The labs come first.
+    return `${typeof keys[0] === 'number' ? 'lab ' : ''}${keys.join(', ')}`;
+  };
+  const parts = [...Map.groupBy(byStudent.keys(), listCells)]
+    .map(([cells, students]) => `${students.join(', ')} from ${cells}`);
   return `Excused ${parts.join('; ')}`;
 }
 

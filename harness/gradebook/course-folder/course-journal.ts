@@ -26,6 +26,7 @@ import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import {WrongUse} from '../../system/wrong-use';
+import {stateOf} from '../../grade/model/cells';
 import type {Grade} from '../../grade/model/grade';
 import {hasDigest, runDigestOf} from '../../grade/model/policy';
 import {listUpgrades} from '../points/former-confirms';
@@ -93,7 +94,8 @@ export class CourseJournal {
     const found = grades && findRulesChange(takenOver ?? this.course.resultsFolder, grades);
     const inherited =
       takenOver === undefined ? undefined : recordedRulesChange(this.read().handIns.runs);
-    this.unrecorded = {rulesChange: found ?? inherited};
+    const hasNews = found !== undefined && found.moves?.length !== 0;
+    this.unrecorded = {rulesChange: hasNews ? found : inherited ?? found};
     return this.unrecorded.rulesChange;
   }
 
@@ -265,7 +267,10 @@ export function currentGrades(course: CourseFolder): ClassGrades {
   return new CourseJournal(course).currentGrades();
 }
 
-/** A mark for some students leaves the grades of all others as they are. */
+/**
+ * A mark for some students leaves the grades of all others as they are. A column's first mark and
+ * the removal of its last one are exceptions, because they give or take the 0 for a missed lab.
+ */
 function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Person, Grade> {
   const unchanged = new Map<Person, Grade>();
   // A use repeats a known version of its item, which changes nothing for anybody else.
@@ -277,7 +282,10 @@ function findUnchangedGrades(before: ClassGrades, act: ActLine): ReadonlyMap<Per
     const {person} = before.standingOf(grade);
     if (!marked.has(person) && grade.students === undefined) unchanged.set(person, grade);
   }
-  return unchanged;
+  const columns = new Set(act.changes.flatMap(({column}) => column ?? []));
+  const staysBegun = (column: string): boolean =>
+    unchanged.values().some(grade => stateOf(grade, column) === 'graded');
+  return columns.values().every(staysBegun) ? unchanged : new Map();
 }
 
 function readJournal(file: string, stamp: string): JournalState {

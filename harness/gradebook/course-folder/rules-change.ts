@@ -7,7 +7,7 @@
  * Read next: course-journal.ts, which records it; commands/items/rules-items.ts, which words it.
  */
 import {definedFields} from '../../host/json';
-import {hasGradingBeforeSchema8, todaysRulesVersion} from '../journal/former-rules';
+import {hasGradingBeforeSchema8, RULES_VERSION} from '../journal/former-rules';
 import type {RulesChange} from '../journal/former-rules';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
@@ -15,14 +15,36 @@ import type {RunLine} from '../journal/journal';
 import {classListsIn, policyThatStands} from '../journal/telling-runs';
 import {hasGroupNewInVersion4} from '../people/section-cells';
 import {sectionsIn} from '../people/sections';
+import {findCellMoves} from '../points/cell-moves';
 import {wholeClassGrades} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {ownReports} from '../reports/writing/report-files';
 import {areReportsBehind, hasStamp} from '../reports/writing/report-stamp';
 import {COMPARED_REPORT, findMovedTotals} from '../reports/reported-totals';
 
+/** This version brought the states of cells. The journal alone shows whom it has moved. */
+const CELLS_VERSION = 5;
+
 /** Returns the change that the journal lacks so far. @param folder has the reports. */
 export function findRulesChange(folder: string, grades: ClassGrades): RulesChange | undefined {
+  return withCellMoves(findChangeInReports(folder, grades), grades);
+}
+
+/** @param reported has the moves of the versions before cells, which only old reports can show. */
+export function withCellMoves(
+  reported: RulesChange | undefined, grades: ClassGrades,
+): RulesChange | undefined {
+  const from = policyThatStands(grades.journal?.runs ?? [])?.formerRules;
+  if (from === undefined || from >= CELLS_VERSION) return reported;
+  const change = reported ?? {from, moves: []};
+  if (change.moves === undefined) return change;
+  const movesByStudent =
+    Map.groupBy([...findCellMoves(grades), ...change.moves], ({who}) => JSON.stringify(who));
+  const moves = [...movesByStudent.values()].map(own => ({...own[0]!, ...own.at(-1)}));
+  return {from: Math.min(from, change.from), moves};
+}
+
+function findChangeInReports(folder: string, grades: ClassGrades): RulesChange | undefined {
   const runs = grades.journal?.runs ?? [];
   const from = findFormerRules(grades);
   if (from !== undefined) return {from, ...definedFields({moves: compareReports(folder, grades)})};
@@ -34,10 +56,11 @@ export function findRulesChange(folder: string, grades: ClassGrades): RulesChang
   return moves && {...recorded, moves};
 }
 
-/** Returns the version that the reports went by, unless today's rules cannot move this class. */
+/** Returns the version that the reports went by, if versions 2 to 4 can move this class. */
 export function findFormerRules({journal, run, people, labs}: ClassGrades): number | undefined {
   const from = policyThatStands(journal?.runs ?? [])?.formerRules;
-  if (from !== 3) return from;
+  if (from === undefined || from < 3) return from;
+  if (from > 3 || Object.keys(run.policy.sections ?? {}).length === 0) return undefined;
   const cells = new Set(people.standings.flatMap(standing =>
     labs.flatMap(({lab}) => sectionsIn(standing, lab, people))));
   return [...cells].some(cell => hasGroupNewInVersion4(cell, run.policy)) ? from : undefined;
@@ -54,7 +77,7 @@ export interface RecordedChange {
 /** Lists one change for each version that a course has taken up, the oldest first. */
 export function listRulesChanges(runs: readonly RunLine[]): readonly RecordedChange[] {
   const lists = classListsIn(runs).filter(({rulesChange}) => rulesChange !== undefined);
-  return [...Map.groupBy(lists, list => list.formerRules ?? todaysRulesVersion(list.policy))]
+  return [...Map.groupBy(lists, list => list.formerRules ?? RULES_VERSION)]
     .map(([version, own]) =>
       ({version, at: own[0]!.at!, change: joinChanges(own.map(list => list.rulesChange!))}));
 }
@@ -87,7 +110,7 @@ function findChangeOfOldGradings(folder: string, grades: ClassGrades): RulesChan
   const own = ownReports(folder);
   if (own.hasRecord() && !own.isUnchanged(COMPARED_REPORT)) return undefined;
   const moves = findMovedTotals(folder, grades) ?? [];
-  return moves.length === 0 ? undefined : {from: todaysRulesVersion(grades.run.policy), moves};
+  return moves.length === 0 ? undefined : {from: RULES_VERSION, moves};
 }
 
 /** A clone without reports took up the rules first. This clone may have those of that moment. */

@@ -8,6 +8,7 @@
 import crypto from 'node:crypto';
 import os from 'node:os';
 import {runUserGit} from '../../system/user-git';
+import type {CellKey} from '../../grade/model/cells';
 import type {Student} from '../../grade/model/grade';
 import type {Extension} from '../../grade/model/policy';
 import type {Edit, Place} from './edits';
@@ -121,10 +122,11 @@ export interface ExtendEntry {
   readonly after?: readonly string[];
 }
 
-export interface ExcuseEntry {
-  readonly who: StudentReference;
-  readonly lab: number;
-}
+export type ExcuseEntry = {readonly who: StudentReference} & (
+  | {readonly lab: number}
+  /** The name of a column, 'quiz' or 'hunt'. Schema 14 added this. */
+  | {readonly part: string}
+);
 
 export interface Withdrawal {
   readonly lab: number;
@@ -207,7 +209,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge' | 'origin'> & {
   readonly kind: 'act';
-  readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10 | 12 | 13;
+  readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10 | 12 | 13 | 14;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -228,7 +230,7 @@ const ID_BYTES = 6;
  */
 const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> = {
   withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 13, worksheet: 13, grade: 13,
-  confirm: 13, excuse: 13,
+  confirm: 13, excuse: 14,
 };
 
 /** Readers find an act's line by this start, without parsing the other lines. */
@@ -254,6 +256,10 @@ export function namedStudents(act: ActLine): readonly StudentReference[] {
   if (act.type === 'mark') return act.entries.flatMap(({who}) => who ?? []);
   const hasEntries = act.type === 'adjust' || act.type === 'withdraw' || act.type === 'excuse';
   return hasEntries ? act.entries.map(({who}) => who) : [];
+}
+
+export function excusedKey(entry: ExcuseEntry): CellKey {
+  return 'lab' in entry ? entry.lab : entry.part;
 }
 
 export function isFromAdjust(act: ActLine): boolean {

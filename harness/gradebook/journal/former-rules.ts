@@ -17,12 +17,7 @@ import type {HandIn} from './hand-ins';
 import type {RunLine} from './journal';
 
 /** A kit refuses a journal with a newer version of the rules. */
-export const RULES_VERSION = 4;
-
-/** Version 4 changed only how tutor groups are read, so a policy without any stays at version 3. */
-export function todaysRulesVersion({sections = {}}: Policy): number {
-  return Object.keys(sections).length === 0 ? 3 : 4;
-}
+export const RULES_VERSION = 5;
 
 /** A course records this with the class list that takes up today's rules. */
 export interface RulesChange {
@@ -37,6 +32,10 @@ export interface MovedTotal {
   readonly who: StudentReference;
   readonly before?: number;
   readonly after?: number;
+  /** Present only if her maximum moved. */
+  readonly maximum?: {readonly before: number; readonly after: number};
+  /** Present only if a platform now gets something else than `after`. It used to get `before`. */
+  readonly scaled?: number | 'excused';
 }
 
 type StoredPolicy = Policy & {readonly rulesVersion?: number};
@@ -50,14 +49,14 @@ export function withTodaysRules(stored: RunLine): RunLine {
   const version = storedRulesVersion(stored);
   if (version > RULES_VERSION) return stored;
   const {rulesVersion: _version, ...policy}: StoredPolicy = stored.policy;
-  return {...stored, policy, ...version < todaysRulesVersion(policy) && {formerRules: version}};
+  return {...stored, policy, ...version < RULES_VERSION && {formerRules: version}};
 }
 
 export function withStoredRules<Line extends Pick<RunLine, 'policy' | 'formerRules'>>(
   {formerRules, ...line}: Line,
 ): Omit<Line, 'formerRules'> {
   const {policy} = line as Pick<RunLine, 'policy'>;
-  const rulesVersion = formerRules ?? todaysRulesVersion(policy);
+  const rulesVersion = formerRules ?? RULES_VERSION;
   return rulesVersion === 1 ? line : {...line, policy: {rulesVersion, ...policy}};
 }
 

@@ -91,7 +91,7 @@ export interface HandedIn extends HandInTime {
   readonly typeErrors?: readonly string[];
   /** The time of the last punctual hand-in that repeated this one. */
   readonly repeatedMs?: number;
-  /** The lab's adjustments and further rules. It may leave a free day nothing to save. */
+  /** The lab's adjustments. They may leave a free day nothing to save. */
   readonly adjustment?: number;
   /** The excused days that its partners have beyond the student's own. */
   readonly partnerDays?: number;

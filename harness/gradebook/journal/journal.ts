@@ -177,7 +177,7 @@ export interface PeopleLine extends ActStamps {
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 13;
+export const SCHEMA_MOST = 14;
 
 export type JournalLine =
   RunLine | FoundLine | SeenLine | PeopleLine | ActLine | DoubtLine | GivenLine;

@@ -6,6 +6,7 @@
  * pressed twice settles nothing.
  * Read next: marking-items.ts, which lists them; changes.ts, which records the purpose.
  */
+import {stateOf} from '../../grade/model/cells';
 import {isColumnOfNoLab} from '../../grade/model/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {withoutConfirmations} from '../points/confirmations';
@@ -41,6 +42,7 @@ export function findLackingMembers(grades: ClassGrades, lab: number): readonly L
 function isLacking(grades: ClassGrades, member: SheetStudent, entry: Entry): boolean {
   const {kind, lab, column, item} = entry;
   if (isColumnOfNoLab(grades.run.policy, column)) return false;
+  if (column !== undefined && stateOf(member.grade, column) === 'excused') return false;
   const own = grades.entries.all(member.person)
     .filter(other => other.kind === kind && other.column === column && other.item === item)
     .filter(other => other.lab === lab || kind === 'column')

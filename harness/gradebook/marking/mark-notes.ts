@@ -12,6 +12,7 @@ import {findSlot} from '../points/marks/entries';
 import {StaffEntries} from '../points/marks/staff-entries';
 import {mayShowComment} from '../reports/feedback';
 import {countMembers, sendersInWords} from '../reports/senders';
+import {notesOnExcusedMarks} from './excused-marks';
 import {describeEntry, describeSubject, quoteSide, quoteValue} from './marking-words';
 import {listMembers, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
@@ -22,7 +23,6 @@ interface StudentChange extends Change {
 
 /** @param grades those after the act. */
 export function notesOnMarking(grades: ClassGrades, edit: Edit): readonly string[] {
-  const {lab} = edit;
   const studentByPerson = new Map(listSheetStudents(grades).map(own => [own.person, own]));
   const changes = edit.changes.flatMap(change => (change.who ? grades.people.find(change.who) : [])
     .map(person => ({...change, student: studentByPerson.get(person)!})));
@@ -39,8 +39,9 @@ export function notesOnMarking(grades: ClassGrades, edit: Edit): readonly string
     ...naming('Comments removed for', labels(change => isListed(change) && !!change.isRemoved)),
     ...naming('A reason without an adjustment is shown as a comment', labels(change =>
       change.kind === 'adjustment' && !isAdjusted(change) && change.text !== '')),
-    ...naming(`Excused from lab ${lab}, so the adjustment does not count`, labels(change =>
-      isAdjusted(change) && change.student.grade.excused?.includes(lab) === true)),
+    ...notesOnExcusedMarks(grades, changes
+      .filter(change => isAdjusted(change) || change.kind === 'column' && !change.isRemoved)
+      .map(change => ({...change, person: change.student.person, label: change.student.label}))),
     ...naming('An override in course.json keeps the total', labels(({kind, student}) =>
       kind !== 'comment' && student.grade.override !== undefined)),
     ...naming('A row counts only for its own student, so these partners got nothing',

@@ -5,7 +5,8 @@
  */
 import {findLab} from '../../scenario/labs';
 import {counted} from '../../world/text-layout';
-import {columnPoints, columnsOfClass} from '../../grade/model/extras';
+import {stateOf} from '../../grade/model/cells';
+import {columnsOfClass} from '../../grade/model/extras';
 import {settledPoints} from '../../grade/model/grade';
 import {oneLine} from '../model/plain-text';
 import {worthOf} from '../../grade/model/policy';
@@ -152,7 +153,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Item[] {
     .filter(({name}) => marked.columns.some(column => column.name === name && !column.isShared));
   const students = marked.students().filter(student => marked.hasHandedIn(student));
   const unmarked = students.filter(({grade}) => !isWaitingSender(grade))
-    .filter(({grade}) => begun.every(({name}) => columnPoints(grade, name) !== undefined))
+    .filter(({grade}) => begun.every(({name}) => stateOf(grade, name) !== 'open'))
     .filter(student => rule.isUnmarked(marked.ownerOfStudent(student)));
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
@@ -191,7 +192,7 @@ function findColumnGaps(grades: ClassGrades): readonly Item[] {
       .filter(({grade}) => (lab === undefined ? !grade.isUnlisted : rows.hasRow(grade, lab)))
       .filter(({grade}) => !isWaitingSender(grade))
       .filter(({grade}) => lab === undefined || needsMarks(grade, lab, rows))
-      .filter(({grade}) => columnPoints(grade, name) === undefined);
+      .filter(({grade}) => stateOf(grade, name) === 'open');
     if (unmarked.length === 0) return [];
     const verb = unmarked.length === 1 ? 'has' : 'have';
     const column = lab === undefined ? oneLine(title) : `lab ${lab}'s ${oneLine(title)}`;

@@ -6,6 +6,7 @@
  * that has also taken the lab above its maximum.
  * Read next: marking-items.ts, which lists them; changes.ts, which confirms them.
  */
+import {stateOf} from '../../grade/model/cells';
 import type {MarkBasis} from '../journal/acts';
 import {roundPoints, sumOf} from '../../grade/model/grade';
 import type {Grade} from '../../grade/model/grade';
@@ -93,5 +94,6 @@ function isInForce({run: {policy}}: ClassGrades, {grade}: SheetStudent, entry: E
   if (points === undefined && withoutConfirmations(text) === '') return false;
   if (name === undefined) return true;
   const column = policy.columns?.[name];
+  if (stateOf(grade, name) === 'excused') return false;
   return column !== undefined && (column.lab ?? lab) === lab;
 }

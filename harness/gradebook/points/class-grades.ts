@@ -24,6 +24,7 @@ import {studentsAmong} from '../people/standings';
 import type {Standing} from '../people/standings';
 import {PersonalActs} from './time/personal-acts';
 import {PolicyNames} from './policy-names';
+import {isExcusedFrom} from './cell-states';
 import {EarlierZeros} from './time/earlier-zeros';
 import {ExtraResults} from './extra-results';
 import {FailureTexts} from './failure-texts';
@@ -98,6 +99,8 @@ export interface ClassGrades {
   findGroupResult(members: readonly Grade[]): Grade | undefined;
   /** The grade that its student would have if she had only these submissions. */
   gradeFrom(grade: Grade, handIns: readonly HandIn[]): Grade;
+  /** The grade that its student would have if the policy had these columns. */
+  gradeWithColumns(grade: Grade, columns: NonNullable<Policy['columns']>): Grade;
   /** Says whom the settings reach. */
   readonly reach: Reach;
   /** One of the grades with all there is to know, read from its journal. */
@@ -173,6 +176,8 @@ export function classGradesOf(
     standingOf, peopleOf: book.peopleOf, findGroupResult: book.findGroupResult,
     gradeOf: person => gradeByPerson.get(person),
     gradeFrom: (grade, some) => gradeOf({...standingOf(grade), handIns: some}, of),
+    gradeWithColumns: (grade, columns) =>
+      gradeOf(standingOf(grade), {...of, run: {...run, policy: {...run.policy, columns}}}),
     reach: of.reach, strictLabs: of.strictLabs, fileTimes: of.fileTimes,
     hadZero: (standing, lab) => hadZero(standing, lab, of),
     findDeadlineMs: (standing, lab) =>
@@ -262,6 +267,7 @@ function classOf({runs, handIns, people, standings}: StoredClass): Class {
     run, labs: labsOf(runs, handIns, run.policy),
     reach, extras: new ExtraResults(policy, teams, people),
     acts: new PersonalActs(handIns.acts, people, reach, dated),
+    begunColumns: findBegunColumns(standings, {entries, reach, run}),
     waiting: findWaiting(runs, handIns, people),
     fileTimes, earlierZeros: new EarlierZeros(handIns.acts, people, fileTimes),
     anonymousLabs: people.listed.size === 0 ? [] : findAnonymousLabs(people),
@@ -269,6 +275,15 @@ function classOf({runs, handIns, people, standings}: StoredClass): Class {
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
     people, witnesses: new Witnesses(handIns.acts, people),
   };
+}
+
+/** Marking has begun in a column once somebody has a mark in it that is not excused. */
+function findBegunColumns(
+  standings: readonly Standing[], {entries, reach, run}: Pick<Class, 'entries' | 'reach' | 'run'>,
+): readonly string[] {
+  return Object.keys(run.policy.columns ?? {}).filter(name => standings.some(({person}) =>
+    entries.adjustmentsFor(person).some(({column}) => column === name) &&
+    !isExcusedFrom(name, reach.excusesOf(person), run.policy)));
 }
 
 function labsOf(

@@ -19,9 +19,8 @@ import type {ActLine} from '../journal/acts';
 import type {Member} from '../journal/journal';
 import {worksheetIn} from '../journal/worksheets';
 import type {WorksheetEntry} from '../journal/worksheets';
-import {worthOfExtras} from '../../grade/model/extras';
 import type {LabFound, SubmissionFound} from '../../grade/model/found';
-import {roundPoints, studentsOf} from '../../grade/model/grade';
+import {studentsOf} from '../../grade/model/grade';
 import type {Grade} from '../../grade/model/grade';
 import {digestOf, worthOf} from '../../grade/model/policy';
 import type {Policy, StudentPolicy} from '../../grade/model/policy';
@@ -52,7 +51,12 @@ export function gradeAlone(
   const {name, student, students, submittedAt, submittedAtByLab, excused = []} = submission;
   const {labs, labFiles, slips, slipCode: _code, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
+  // A grading that was refused or stopped is out of all the labs that it was meant to have.
+  const isCutShort = labs.length === 0 || found.unfinished !== undefined;
+  const lacking = asked.filter(({number}) => isCutShort && labs.every(({lab}) => lab !== number));
   const settled = settle({
+    emptyLabs: lacking
+      .map(lab => ({lab: lab.number, pointsMost: worthOf(policy, lab), deadline: 'passed'})),
     entries: [...entries, {excused}, ...findWorksheetDates(submission, options)], sectionsFor,
     answers: new ExtraResults(policy, [named]).sharedBy(named), typeErrors: found.typeErrors,
     // Without an act this is `grade-one`, which has stopped unless it may go by the files.
@@ -72,9 +76,6 @@ export function gradeAlone(
     ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
     ...settled.typeErrors === found.typeErrors ? definedFields({typeErrorQuote}) : {},
     slips: [...slips, ...labs.flatMap(lab => lab.slips ?? [])], ...settled,
-    pointsMost: labs.length > 0 && found.unfinished === undefined ? settled.pointsMost
-      : roundPoints(asked.reduce(
-        (sum, lab) => sum + worthOf(policy, lab), worthOfExtras([settled]))),
   };
 }
 

@@ -15,6 +15,8 @@
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
+import type {CellKey} from '../../grade/model/cells';
+import {excusedKey} from '../journal/acts';
 import type {HandIns} from '../journal/hand-ins';
 import {runsWithMembers} from '../journal/telling-runs';
 import {groupKey} from '../model/group-names';
@@ -63,7 +65,7 @@ export class Reach {
   private readonly grants: readonly Grant[];
   private readonly resolver: Resolver<Person>;
   private readonly rosterExcuses: ReadonlyMap<Person, readonly number[]>;
-  private readonly actExcuses: ReadonlyMap<Person, readonly number[]>;
+  private readonly actExcuses: ReadonlyMap<Person, readonly CellKey[]>;
   private readonly membersByNameAndLab = new Map<string, Members>();
 
   constructor(policy: Policy, private readonly people: People, journal: HandIns) {
@@ -78,8 +80,18 @@ export class Reach {
   /** Lists overrides, holds, excuses and excused days. */
   settingsFor(person: Person): readonly StudentPolicy[] {
     const granted = this.grantsFor(person).map(({setting}) => setting);
-    const excused = [...this.rosterExcuses.get(person) ?? [], ...this.actExcuses.get(person) ?? []];
-    return [...granted, {excused}];
+    const ofActs = (this.actExcuses.get(person) ?? []).filter(key => typeof key === 'number');
+    return [...granted, {excused: [...this.rosterExcuses.get(person) ?? [], ...ofActs]}];
+  }
+
+  /** Only `course excuse` can excuse a student from a column, the exam or the hunt. */
+  excusedExtrasOf(person: Person): readonly string[] {
+    return (this.actExcuses.get(person) ?? []).filter(key => typeof key === 'string');
+  }
+
+  excusesOf(person: Person): readonly CellKey[] {
+    const labs = this.settingsFor(person).flatMap(({excused = []}) => excused);
+    return [...labs, ...this.excusedExtrasOf(person)];
   }
 
   extensionsFor(team: readonly Person[], lab: number): readonly StudentPolicy[] {
@@ -176,14 +188,14 @@ export class Reach {
 
 export function findActExcuses(
   people: People, {acts}: Pick<HandIns, 'acts'>,
-): ReadonlyMap<Person, readonly number[]> {
-  const labsByPerson = new Map<Person, readonly number[]>();
-  for (const {who, lab} of acts.flatMap(act => (act.type === 'excuse' ? act.entries : []))) {
-    for (const person of people.find(who)) {
-      labsByPerson.set(person, [...labsByPerson.get(person) ?? [], lab]);
+): ReadonlyMap<Person, readonly CellKey[]> {
+  const keysByPerson = new Map<Person, readonly CellKey[]>();
+  for (const entry of acts.flatMap(act => (act.type === 'excuse' ? act.entries : []))) {
+    for (const person of people.find(entry.who)) {
+      keysByPerson.set(person, [...keysByPerson.get(person) ?? [], excusedKey(entry)]);
     }
   }
-  return labsByPerson;
+  return keysByPerson;
 }
 
 /** A team that is excused from a lab often hands in nothing, so only a roster has its members. */

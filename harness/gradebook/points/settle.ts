@@ -4,7 +4,8 @@
  *
  * Promises: a pure function of what was found, when it was handed in, and the policy. Nothing that
  * is settled is kept, so a policy may change at any time without a regrade.
- * Read next: settle-lab.ts, time/late-days.ts; grade/model/score-sheet.ts, which adds it all up.
+ * Read next: cell-states.ts, settle-lab.ts, time/late-days.ts; grade/model/score-sheet.ts, which
+ * adds it all up.
  */
 import {definedFields} from '../../host/json';
 import type {FileTimesTest} from './time/file-times';
@@ -15,14 +16,19 @@ import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import type {HandedIn} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
-import {EXTRAS, gradedExtras} from '../../grade/model/extras';
+import {labsInState, stateOf} from '../../grade/model/cells';
+import type {GradeCell} from '../../grade/model/cells';
+import {EXTRAS} from '../../grade/model/extras';
 import type {ExtraGrades, ExtraKind} from '../../grade/model/extras';
 import type {LabFound} from '../../grade/model/found';
 import {roundPoints, sumOf} from '../../grade/model/grade';
 import type {Grade, LabGrade, OwnDueDate} from '../../grade/model/grade';
 import type {LabAccount} from '../../grade/model/lab-account';
+import {worthOf} from '../../grade/model/policy';
 import type {Policy, StudentPolicy} from '../../grade/model/policy';
 import {scoreSheet} from '../../grade/model/score-sheet';
+import {decideCells} from './cell-states';
+import type {ExpectedLab} from './cell-states';
 import {countLateDays} from './time/late-days';
 import type {LateDays} from './time/late-days';
 import {listAttempts} from './list-attempts';
@@ -54,12 +60,18 @@ export interface Unsettled extends DueFor {
   readonly answers?: AnswersByKind;
   /** Points by hand, the oldest first. */
   readonly adjustments?: readonly Adjustment[];
+  /** The labs that the class has, and in which she has no graded work. */
+  readonly emptyLabs?: readonly ExpectedLab[];
+  /** She is excused from these columns, exams and hunts. `entries` has her excused labs. */
+  readonly excusedExtras?: readonly string[];
+  /** Somebody in the class has a mark that counts in these columns. */
+  readonly begunColumns?: readonly string[];
 }
 
 export type Settled = Pick<Grade,
   'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
   'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments' |
-  'typeErrors' | 'awaitingTime'>;
+  'typeErrors' | 'awaitingTime' | 'cells'>;
 
 /** A grade, with the steps that led to it. */
 interface Settlement {
@@ -116,19 +128,21 @@ function withTimes(
 function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
   const {entries, sectionsFor, labs, answers = {}, hasNoTerm = false} = unsettled;
   const {excused = [], excusedDays = 0, override, held} = joinSettings(entries);
-  const own = ownDueDates({entries, sectionsFor}, policy,
-    labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
+  const cells = findCells(unsettled, excused, policy);
+  const gradedLabs = labsInState({cells}, 'graded');
+  const own = ownDueDates({entries, sectionsFor}, policy, gradedLabs);
   const ownPolicy = withDueDates(policy, own);
   const timed = labs
-    .filter(([first]) => first !== undefined && !excused.includes(first.found.lab))
+    .filter(([first]) => first !== undefined && gradedLabs.includes(first.found.lab))
     .map(handIns => withTimes(handIns, unsettled, {policy, own}));
   const usable = timed.map(withoutUndatedCopies);
   const awaitingTime =
     usable.filter(handIns => awaitsTime(handIns, ownPolicy)).map(([first]) => first!.grade.lab);
   const graded = usable.map(handIns => joinRepeatedHandIns(handIns, ownPolicy));
   const extras = {
-    ...settleExtras(answers, policy, {hasNoTerm}),
-    ...settleByHand(unsettled.adjustments ?? [], excused, policy),
+    ...settleExtras(answers, cells),
+    ...settleAdjustments(unsettled.adjustments ?? [], excused, policy),
+    ...settleColumns(unsettled.adjustments ?? [], cells, policy),
   };
   const {adjustments = []} = extras;
   const adjusted = graded.map(handIns => withAdjustment(handIns, adjustments));
@@ -136,18 +150,34 @@ function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
     {excusedDays, adjustments, typeErrors: unsettled.typeErrors});
   const {choice: {counted, late, ...timeLeft}, typeErrors, typePenalty} = charged;
   const settled = counted.map(one => withHistory(one, adjusted));
-  const parts = [...settled, ...gradedExtras(extras)];
-  const {earned: points, total} = scoreSheet(
-    {labs: settled, late, ...extras, typeErrors, typePenalty, ...definedFields({override})});
+  const {earned: points, total, pointsMost} = scoreSheet(
+    {cells, labs: settled, late, ...extras, typeErrors, typePenalty, ...definedFields({override})});
   const grade = {
-    labs: settled, ...excused.length === 0 ? {} : {excused},
-    points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
+    cells, labs: settled, ...excused.length === 0 ? {} : {excused}, points, pointsMost,
     ...extras, typeErrors, typePenalty, late,
     ...hasNoTerm ? {} : timeLeft, ...awaitingTime.length > 0 && {awaitingTime},
     ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
     total,
   };
   return {settled: grade, charged, excusedDays, timed, candidates: adjusted};
+}
+
+function findCells(
+  unsettled: Unsettled, excusedLabs: readonly number[], policy: Policy,
+): readonly GradeCell[] {
+  const {emptyLabs = [], excusedExtras = [], begunColumns = [], hasNoTerm = false} = unsettled;
+  const {answers = {}, adjustments = []} = unsettled;
+  const worked = unsettled.labs.flatMap(([first]) => first?.found ?? [])
+    .map(({lab, points}): ExpectedLab =>
+      ({lab, pointsMost: worthOf(policy, {number: lab, points}), deadline: 'none'}));
+  return decideCells({
+    labs: [...worked, ...emptyLabs].sort((a, b) => a.lab - b.lab),
+    filled: [
+      ...worked.map(({lab}) => lab), ...Object.keys(answers),
+      ...adjustments.flatMap(({column}) => column ?? []),
+    ],
+    excuses: [...excusedLabs, ...excusedExtras], begunColumns, hasNoTerm,
+  }, policy);
 }
 
 type LabAdjustments = NonNullable<Grade['adjustments']>;
@@ -183,41 +213,44 @@ function withAdjustment(
   return handIns.map(handIn => ({...handIn, adjustment: sumOf(ofLab, 'points')}));
 }
 
-/** A column counts for a student once they have points in it. */
-function settleByHand(
+function settleAdjustments(
   all: readonly Adjustment[], excused: readonly number[], policy: Policy,
-): Pick<Grade, 'columns' | 'adjustments'> {
+): Pick<Grade, 'adjustments'> {
   // An adjustment of 0 is a comment.
   const adjustments = all.flatMap(({lab, points, reason, item}) => {
     if (lab === undefined || points === 0) return [];
     if (excused.includes(lab) || policy.labs[lab]?.points === 0) return [];
     return {lab, points, reason, ...item !== undefined && {isRubric: true as const}};
   });
+  return adjustments.length === 0 ? {} : {adjustments};
+}
+
+function settleColumns(
+  all: readonly Adjustment[], cells: readonly GradeCell[], policy: Policy,
+): Pick<Grade, 'columns'> {
   const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {
+    const state = stateOf({cells}, name);
+    if (state !== 'graded' && state !== 'missed') return [];
     const own = all.filter(one => one.column === name);
-    return own.length === 0 ? [] : [{
+    return {
       name, title: column.title ?? name, pointsMost: column.points,
       ...definedFields({lab: column.lab}),
       points: Math.max(0, roundPoints(sumOf(own, 'points'))),
-      reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
-    }];
+      reason: state === 'missed' ? `no submission for lab ${column.lab}`
+        : own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
+    };
   });
-  return {
-    ...adjustments.length === 0 ? {} : {adjustments}, ...columns.length === 0 ? {} : {columns},
-  };
+  return columns.length === 0 ? {} : {columns};
 }
 
-/** An extra counts once somebody is in its list: then it has taken place. */
-function settleExtras(
-  answersByKind: AnswersByKind, policy: Policy, {hasNoTerm}: Pick<Unsettled, 'hasNoTerm'>,
-): ExtraGrades {
+function settleExtras(answersByKind: AnswersByKind, cells: readonly GradeCell[]): ExtraGrades {
   return Object.fromEntries(EXTRAS.flatMap(({kind}) => {
-    const {points: pointsMost = 0, lines = []} = policy[kind] ?? {};
-    const answers = answersByKind[kind];
-    if (lines.length === 0 || hasNoTerm && answers === undefined) return [];
-    return [[kind, answers === undefined ? {points: 0, pointsMost} : {
-      points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
-    }]];
+    const {state, pointsMost = 0} = cells.find(({key}) => key === kind) ?? {};
+    if (state === 'missed') return [[kind, {points: 0, pointsMost}]];
+    if (state !== 'graded') return [];
+    const answers = answersByKind[kind]!;
+    const points = roundPoints(pointsMost * answers.right / answers.questions);
+    return [[kind, {points, pointsMost, answers}]];
   }));
 }
 

@@ -13,6 +13,7 @@ import type {DueFor} from './time/due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
+import type {ExpectedLab} from './cell-states';
 import type {FailureTexts} from './failure-texts';
 import {deadlineMs} from './time/missed-labs';
 import type {Waiting} from './time/missed-labs';
@@ -32,7 +33,7 @@ import type {Witnesses} from './time/witnesses';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
 import type {LabFound} from '../../grade/model/found';
-import {roundPoints} from '../../grade/model/grade';
+import {labsInState} from '../../grade/model/cells';
 import type {Grade} from '../../grade/model/grade';
 import {describePassedOver} from '../../grade/model/lab-account';
 import {waitsForSandbox} from '../../grade/model/sandbox-identity';
@@ -52,6 +53,8 @@ export interface Class {
   readonly acts: PersonalActs;
   readonly entries: StaffEntries;
   readonly comments: StaffComments;
+  /** Somebody has a mark that counts in these columns. */
+  readonly begunColumns: readonly string[];
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */
   readonly nowMs: number;
@@ -228,14 +231,18 @@ export function hadZero(standing: Standing, lab: number, of: Class): boolean {
   return of.earlierZeros.has(standing, lab, findDeadlineMs(standing, lab, of));
 }
 
-/** Sorts the overdue labs that have no submission by whether they are a 0. */
-function findMissed(
-  standing: Standing, overdue: readonly ClassLab[], of: Class,
-): Required<Pick<Grade, 'missed' | 'unwitnessed'>> {
-  const lacking = overdue.map(({lab}) => lab)
-    .filter(lab => standing.maybeAlso.length === 0 && !isHandedIn(standing, lab, of));
-  const missed = lacking.filter(lab => isWitnessed(standing, lab, of));
-  return {missed, unwitnessed: lacking.filter(lab => !missed.includes(lab))};
+function judgeDeadline(standing: Standing, lab: number, of: Class): ExpectedLab['deadline'] {
+  const ms = findDeadlineMs(standing, lab, of);
+  if (ms === Infinity) return 'none';
+  if (ms < of.nowMs) {
+    return isLacking(standing, lab, of) && isWitnessed(standing, lab, of) ? 'missed' : 'passed';
+  }
+  return 'ahead';
+}
+
+/** True if no submission is hers, or may be hers. */
+function isLacking(standing: Standing, lab: number, of: Class): boolean {
+  return standing.maybeAlso.length === 0 && !isHandedIn(standing, lab, of);
 }
 
 function isHandedIn(standing: Standing, lab: number, {waiting}: Class): boolean {
@@ -249,11 +256,11 @@ function listWithdrawn(standing: Standing, lab: number, {people}: Class): readon
 }
 
 function findNotOverdue(
-  standing: Standing, labs: readonly ClassLab[], dates: DueFor, of: Class,
+  standing: Standing, labs: readonly number[], dates: DueFor, of: Class,
 ): Pick<Grade, 'notOverdue'> {
   const {policy} = of.run;
-  const lacking = labs.filter(({lab}) => of.isCourse && !isHandedIn(standing, lab, of));
-  const notOverdue = lacking.map(({lab}) => {
+  const lacking = labs.filter(lab => of.isCourse && !isHandedIn(standing, lab, of));
+  const notOverdue = lacking.map(lab => {
     const [own] = ownDueDates(dates, policy, [lab]);
     const lastMs = deadlineMs(lab, dates, policy);
     const isOpen = Number.isFinite(lastMs) && lastMs >= of.nowMs;
@@ -275,20 +282,26 @@ function settledFor(
   const withdrawn = of.people.withdrawnLabs(standing.person);
   const withdrawnByLab = new Map(ofClass.map(({lab}) =>
     [lab, withdrawn.includes(lab) ? listWithdrawn(standing, lab, of) : []]));
+  const emptyLabs = ofClass
+    .filter(({lab}) => labs.every(([first]) => first?.found.lab !== lab))
+    .filter(({lab}) => !hasNoTerm || isHandedIn(standing, lab, of))
+    .map(own => ({...own, deadline: judgeDeadline(standing, own.lab, of)}));
   const {accounts: ofAllLabs, ...settled} = settleWithAccounts({
-    ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm,
+    ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm, emptyLabs,
+    begunColumns: of.begunColumns, excusedExtras: of.reach.excusedExtrasOf(standing.person),
     acceptsFileTimes: (lab, at) => of.fileTimes.covers(lab, at, () => hadZero(standing, lab, of)),
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.ofStudent(standing.person),
     adjustments: entries.adjustmentsFor(standing.person),
   }, policy, withdrawnByLab);
-  const expected = ofClass.filter(({lab}) => !hasNoTerm || isHandedIn(standing, lab, of));
-  const missing = expected.filter(({lab}) =>
-    settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
-  const notGraded = missing.map(({lab}) => lab)
-    .filter(lab => !of.anonymousLabs.includes(lab) || isHandedIn(standing, lab, of));
-  const overdue = missing.filter(({lab}) => findDeadlineMs(standing, lab, of) < of.nowMs);
-  const {missed, unwitnessed} = findMissed(standing, overdue, of);
+  const missing = labsInState(settled, 'missed', 'due', 'open');
+  const missed = labsInState(settled, 'missed');
+  const notGraded =
+    missing.filter(lab => !of.anonymousLabs.includes(lab) || isHandedIn(standing, lab, of));
+  // A lab without a deadline can be due, but it is never overdue.
+  const overdue = labsInState(settled, 'missed', 'due')
+    .filter(lab => emptyLabs.some(own => own.lab === lab && own.deadline !== 'none'));
+  const unwitnessed = overdue.filter(lab => !missed.includes(lab) && isLacking(standing, lab, of));
   const refusals = findRefusals(standing.handIns, ofClass.map(({lab}) => lab))
     .filter(({lab}) => !settled.excused?.includes(lab));
   const pending = notGraded
@@ -297,20 +310,15 @@ function settledFor(
     .filter(({lab, attempts}) => attempts.length > 0 || missed.includes(lab))
     .map(account => withSources(account, {standing, dueFor: dates, of}));
   const comments = of.comments.forStudent(standing, settled);
-  // A student without any grade also counts the labs that can never become overdue.
-  const undated = missing.filter(({lab}) => findDeadlineMs(standing, lab, of) === Infinity);
-  const unearned = settled.labs.length === 0 ? [...overdue, ...undated] : overdue;
   return {
     ...settled, ...notGraded.length === 0 ? {} : {notGraded},
     ...missed.length === 0 ? {} : {missed}, ...unwitnessed.length === 0 ? {} : {unwitnessed},
-    ...overdue.length === 0 ? {} : {overdue: overdue.map(({lab}) => lab)},
+    ...overdue.length === 0 ? {} : {overdue},
     ...findNotOverdue(standing, missing.filter(lab => !overdue.includes(lab)), dates, of),
     ...pending.length === 0 ? {} : {pending},
     ...refusals.length === 0 ? {} : {refusals},
     ...withdrawn.length === 0 ? {} : {withdrawn},
     ...comments.length === 0 ? {} : {comments},
     accounts, ...definedFields({timeZone: policy.timeZone}),
-    pointsMost:
-      roundPoints(unearned.reduce((sum, lab) => sum + lab.pointsMost, settled.pointsMost)),
   };
 }

@@ -56,7 +56,7 @@ export function anonymizeGrade(grade: StaffGrade): StaffGrade {
       'withdrawn', 'excused', 'points', 'pointsMost', 'quiz', 'hunt', 'columns', 'adjustments',
       'typePenalty', 'late', 'daysLeft', 'hoursLeft', 'ownDueDates', 'timeZone', 'held',
       'override', 'total', 'times', 'isAnonymous', 'isUnlisted', 'unwitnessed', 'awaitingTime',
-      'notOverdue',
+      'notOverdue', 'cells',
     ]),
     labs: grade.labs.map(anonymizeLab),
     files: grade.files.map(anonymizeFile),

@@ -38,9 +38,8 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
   const labs = whole.labs.map(lab => scoreSeenTests(lab, seen));
   const late = whole.late.map(one => scoreSeenLateness(one, whole, seen));
-  const {earned: points, total} = scoreSheet({...whole, labs, late});
-  const unseen = sumOf(whole.labs, 'pointsMost') - sumOf(labs, 'pointsMost');
-  return {...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen), total};
+  const {earned: points, total, pointsMost} = scoreSheet({...whole, labs, late});
+  return {...whole, labs, late, points, pointsMost, total};
 }
 
 /** Says what a student's feedback lacks. The words never depend on the unseen tests' verdicts. */

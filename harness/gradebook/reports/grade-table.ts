@@ -1,24 +1,26 @@
 /**
  * A class at a glance: one row a submission, one column a lab.
  *
- * Promises: what was never graded is a dash, and no 0.
+ * Promises: its numbers are those that a gradebook gets. What was never graded is a dash, and
+ * no 0.
  * Read next: commands/grade/grade.ts.
  */
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
-import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../../grade/model/extras';
-import {finalPoints, roundPoints} from '../../grade/model/grade';
+import {isAwaitingTime} from '../../grade/model/awaiting-time';
+import {stateOf} from '../../grade/model/cells';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../grade/model/extras';
+import {finalPoints} from '../../grade/model/grade';
 import type {Grade, LabGrade} from '../../grade/model/grade';
+import {isScaled, scaleTotal} from '../../grade/model/score-sheet';
 import {listChanges, noteLines} from './formats/line-words';
-import {TOTALS_FILE} from './formats/totals-csv';
+import {mostOf} from './formats/match-students';
 import {describeRefusals, isKnownToHaveNothing} from './lab-states';
 import {listMissingFileSentences} from './missing-file-words';
 import {findWorstProblem, labsInWords, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
 const NEVER = '-';
-const NOT_FINAL =
-  `The labs' points are before lateness and adjustments. ${TOTALS_FILE} has the final ones.`;
 
 /** Rows of text, the header first. */
 export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): readonly string[] {
@@ -26,44 +28,49 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
   const labs = [...all.filter(lab => !isElective(lab)), ...all.filter(isElective)];
   const extras = extrasOfClass(grades);
   const columns = columnsOfClass(grades);
-  const most = roundPoints(labs.reduce((sum, lab) => sum + lab.points, worthOfExtras(grades)));
+  const hasScaled = grades.some(grade => isScaled(grade) && finalPoints(grade) !== undefined);
+  const totals = [`total /${mostOf(grades, {})}`, ...hasScaled ? ['scaled total'] : []];
   const isUnsafe = grades.some(grade => unsafeLabs(grade).length > 0);
   const nameOf = (lab: Lab): string =>
     `${lab.number} ${lab.name}${isElective(lab) ? ' (elective)' : ''} /${lab.points}`;
   const header = [
     'submission', ...labs.map(nameOf), ...extras.map(one => `${one.kind} /${one.pointsMost}`),
-    ...columns.map(({name, pointsMost}) => `${name} /${pointsMost}`), `total /${most}`,
+    ...columns.map(({name, pointsMost}) => `${name} /${pointsMost}`), ...totals,
     ...isUnsafe ? ['safety broken'] : [],
   ];
   const rows = grades.map(grade => [
     grade.submission, ...labs.map(lab => showLab(grade, lab.number)),
-    ...extras.map(({kind}) => String(grade[kind]?.points ?? NEVER)),
-    ...columns.map(({name}) => String(columnPoints(grade, name) ?? NEVER)),
-    String(finalPoints(grade) ?? NEVER),
+    ...extras.map(({kind}) => showExtra(grade, kind, grade[kind]?.points)),
+    ...columns.map(({name}) => showExtra(grade, name, columnPoints(grade, name))),
+    String(finalPoints(grade) ?? NEVER), ...hasScaled ? [showScaledTotal(grade)] : [],
     ...isUnsafe ? [labsInWords(unsafeLabs(grade))] : [], noteOn(grade),
   ]);
   return [
     ...alignColumns([header, ...rows],
-      ['left', ...[...labs, ...extras, ...columns].map(() => 'right' as const), 'right', 'left',
+      ['left', ...[...labs, ...extras, ...columns, ...totals].map(() => 'right' as const), 'left',
         'left']),
     ...grades.some(grade => grade.labs.some(isWithStandIns))
       ? ['* with stand-ins for earlier labs, which gave at least as many points'] : [],
     ...grades.some(grade =>
       grade.labs.length > 0 && grade.notGraded?.length !== grade.missed?.length)
       ? [`${NEVER} was never graded, and adds no points`] : [],
-    ...grades.some(hasChangedLab) ? [NOT_FINAL] : [],
   ];
 }
 
-function hasChangedLab(grade: Grade): boolean {
-  return listChanges(grade).some(({lab, points}) => lab !== undefined && points !== 0);
+function showLab(grade: Grade, lab: number): string {
+  if (grade.excused?.includes(lab)) return 'excused';
+  if (isAwaitingTime(grade, lab)) return 'no time';
+  const hasStandIns = grade.labs.some(own => own.lab === lab && isWithStandIns(own));
+  return `${finalPoints(grade, lab) ?? NEVER}${hasStandIns ? '*' : ''}`;
 }
 
-function showLab({labs, excused = [], missed = []}: Grade, number: number): string {
-  if (excused.includes(number)) return 'excused';
-  const lab = labs.find(one => one.lab === number);
-  if (lab === undefined) return missed.includes(number) ? '0' : NEVER;
-  return isWithStandIns(lab) ? `${lab.points}*` : String(lab.points);
+function showExtra(grade: Grade, key: string, points: number | undefined): string {
+  return stateOf(grade, key) === 'excused' ? 'excused' : String(points ?? NEVER);
+}
+
+function showScaledTotal(grade: Grade): string {
+  const scaled = scaleTotal(grade);
+  return scaled === 'excused' || finalPoints(grade) !== undefined ? String(scaled) : NEVER;
 }
 
 function isWithStandIns({counted}: LabGrade): boolean {

@@ -9,6 +9,7 @@ import {groupIntoProblems} from '../../feedback/report/problems';
 import {checksumOf} from '../../runner/submission/checksum';
 import {counted} from '../../world/text-layout';
 import {DATE_ORIGINS, NEVER_DUE} from '../model/due-day';
+import {listExcusedExtras} from '../../grade/model/cells';
 import {gradedExtras} from '../../grade/model/extras';
 import type {
   Capped, Grade, LabAdjustment, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
@@ -91,10 +92,17 @@ export function shareOfCap(
   return share;
 }
 
+/** Returns 'lab 1, review', or '' for a student without an excuse. */
+export function excusesInWords(grade: Grade, name: 'key' | 'title'): string {
+  const extras = listExcusedExtras(grade).map(cell => cell[name]);
+  return [labsInWords(grade.excused), ...extras].filter(Boolean).join(', ');
+}
+
 export function remarksOn(grade: Grade): readonly string[] {
   const {labs, handedInNothing} = grade;
   const {unit, left} = freeTime(grade);
-  const {excused = [], ownDueDates = [], withdrawn = []} = grade;
+  const {ownDueDates = [], withdrawn = []} = grade;
+  const excuses = excusesInWords(grade, 'title');
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
     ...handedInNothing === true && withdrawn.length === 0 ? remarksOnNoWork(grade) : [],
@@ -106,7 +114,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...labs.flatMap(explainLabPoints),
     ...ownDueDates.map(date => dueDateInWords(date, grade)),
     ...adjustmentsInWords(withoutRubric(grade)),
-    ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
+    ...excuses === '' ? [] : [`Excused, and not counted: ${excuses}.`],
     ...remarksOnMissed(grade),
     ...remarksOnUngraded(grade),
     ...gradedExtras(grade).filter(({answers}) => answers === undefined)

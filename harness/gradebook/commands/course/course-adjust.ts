@@ -21,6 +21,7 @@ import {pointsByStudent} from '../../points/point-changes';
 import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../../points/marks/staff-text';
 import {makeAdjustAct} from '../../marking/adjust-entries';
 import type {AdjustLine} from '../../marking/adjust-entries';
+import {givesPoints, notesOnExcusedMarks} from '../../marking/excused-marks';
 import {skipRepeatedLines} from '../../marking/repeated-lines';
 import {TITLES} from '../../marking/sheet-cells';
 import {UnknownLab} from '../../../scenario/labs';
@@ -103,7 +104,7 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
 }
 
 function reportAdjustment(
-  change: CourseChange, act: ActLine, lines: readonly FoundStudent[], cell: string,
+  change: CourseChange, act: ActLine, lines: readonly AdjustLine[], cell: string,
 ): void {
   const grades = change.record();
   const isNamed = ({label}: {readonly label: string}): boolean =>
@@ -112,6 +113,9 @@ function reportAdjustment(
     ...grades, grades: grades.grades.filter(({override}) => override !== undefined),
   }).filter(isNamed).map(({label}) => label);
   for (const note of naming('An override in course.json keeps the total', fixed)) change.say(note);
+  const marks = lines.filter(({points}) => givesPoints(points)).flatMap(({who, label, points}) =>
+    grades.people.find(who).map(person => ({...points, person, label})));
+  for (const note of notesOnExcusedMarks(grades, marks)) change.say(note);
   for (const note of notesOnExcess(grades)) change.say(note);
   change.finish(grades, asSentence(actInWords(act)),
     (student, moved) => [cell, 'total'].includes(moved) && isNamed(student));

@@ -1,17 +1,24 @@
 /**
- * `flotilla course excuse`: leaves labs out of a student's points and maximum.
+ * `flotilla course excuse`: leaves cells out of a student's points and maximum.
  *
  * Promises: it reaches no partner. A team's name means its members in each lab, as they are now.
- * Read next: points/reach.ts.
+ * Read next: points/reach.ts; points/cell-states.ts.
  */
 import {leave} from '../../../cli/leave';
 import {WrongUse} from '../../../system/wrong-use';
 import {openCourse} from '../../course-folder/course';
 import type {CourseFolder, CourseOption} from '../../course-folder/course';
 import {labNamesIn} from '../../../handout/choice';
+import {UnknownLab} from '../../../scenario/labs';
 import {newAct} from '../../journal/acts';
+import type {CellKey} from '../../../grade/model/cells';
+import {EXTRAS} from '../../../grade/model/extras';
 import {worthOf} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
+import {givesPoints, notesOnExcusedMarks} from '../../marking/excused-marks';
+import type {FoundStudent} from '../../people/find-student';
+import {isExcusedFrom} from '../../points/cell-states';
+import type {ClassGrades} from '../../points/class-grades';
 import {findActExcuses} from '../../points/reach';
 import {actInWords} from '../act-words';
 import {findAllInClass} from './course-adjust';
@@ -22,8 +29,12 @@ import {findUnfinished, recordOnce} from '../unfinished-acts';
 export interface ExcuseRequest {
   /** A student or a team. */
   readonly student: string;
-  /** '2', '1-3' or 'log,network'. */
+  /** '2', '1-3' or 'log,network'. It may also name columns, 'quiz' and 'hunt'. */
   readonly labs: string;
+}
+
+interface Excuse extends FoundStudent {
+  readonly key: CellKey;
 }
 
 export async function courseExcuseCommand(
@@ -38,13 +49,17 @@ export async function courseExcuseCommand(
 export function excuseFromLabs(course: CourseFolder, {student, labs}: ExcuseRequest): void {
   const change = new CourseChange(course);
   const {people, acts} = change.journal.currentGrades();
-  const excused = listCountingLabs(labs, course.policy).flatMap(lab =>
-    findAllInClass(people, student, lab).map(({who, label}) => ({who, label, lab})));
-  const act = newAct({type: 'excuse', entries: excused.map(({who, lab}) => ({who, lab}))});
-  const request = ['excuse', ...excused.map(({label, lab}) => [label, lab])];
+  const excused = listCells(labs, course.policy).flatMap(key => {
+    const lab = typeof key === 'number' ? key : course.policy.columns?.[key]?.lab;
+    return findAllInClass(people, student, lab).map(found => ({...found, key}));
+  });
+  const entries = excused.map(({who, key}) =>
+    (typeof key === 'number' ? {who, lab: key} : {who, part: key}));
+  const act = newAct({type: 'excuse', entries});
+  const request = ['excuse', ...excused.map(({label, key}) => [label, key])];
   const known = findActExcuses(people, {acts});
-  const isRepeat = excused.every(({who, lab}) =>
-    people.find(who).some(person => known.get(person)?.includes(lab)));
+  const isRepeat = excused.every(({who, key}) =>
+    people.find(who).some(person => known.get(person)?.includes(key)));
   if (isRepeat && findUnfinished(change.journal.file, {request}) === undefined) {
     change.finish(change.record(), 'Already excused, so nothing was recorded.');
     return;
@@ -53,9 +68,36 @@ export function excuseFromLabs(course: CourseFolder, {student, labs}: ExcuseRequ
   recordOnce(change.journal.file, {
     request,
     record: id => change.record({...act, id}),
-    finish: () =>
-      change.finish(change.record(), `${actInWords(act)}.`, ({label}) => labels.has(label)),
+    finish: () => {
+      const grades = change.record();
+      for (const note of notesOnMarks(excused, grades)) change.say(note);
+      change.finish(grades, `${actInWords(act)}.`, ({label}) => labels.has(label));
+    },
   });
+}
+
+function notesOnMarks(excused: readonly Excuse[], grades: ClassGrades): readonly string[] {
+  const marks = excused.flatMap(({who, label, key}) => grades.people.find(who)
+    .flatMap(person => grades.entries.adjustmentsFor(person).map(own => ({...own, person, label})))
+    .filter(({lab, column}) => isExcusedFrom(column ?? lab!, [key], grades.run.policy)));
+  return notesOnExcusedMarks(grades, marks.filter(givesPoints));
+}
+
+/** Lists the labs first. A column's name beats a lab's, as in `course adjust`. @throws WrongUse */
+function listCells(text: string, policy: Policy): readonly CellKey[] {
+  const words = text.split(',').map(word => word.trim());
+  const kinds = EXTRAS.map(({kind}) => kind);
+  const uncounted = kinds.find(kind => words.includes(kind) && policy[kind] === undefined);
+  if (uncounted !== undefined) throw new WrongUse(`course.json has no points for the ${uncounted}`);
+  const known = [...Object.keys(policy.columns ?? {}), ...kinds.filter(kind => policy[kind])];
+  const extras = known.filter(name => words.includes(name));
+  const labs = words.filter(word => !extras.includes(word));
+  try {
+    return [...labs.length === 0 ? [] : listCountingLabs(labs.join(), policy), ...extras];
+  } catch (error) {
+    if (!(error instanceof UnknownLab) || known.length === 0) throw error;
+    throw new WrongUse(`${error.message}\nThis course also has: ${known.join(', ')}`);
+  }
 }
 
 /** A range may include labs that the course leaves out. @throws WrongUse */

@@ -222,9 +222,9 @@ function addCorrectingCommands(course: Command): void {
     .argument('<time...>', '3d, 12h, or a date such as 2026-11-30 23:59')
     .action(lazily(load, 'courseExtendCommand'));
   addCourseCommand(course, 'excuse')
-    .description('leave labs out of a student\'s points and maximum')
+    .description('leave labs, columns or the exam out of a student\'s points and maximum')
     .argument('<student>', `${STUDENT}; or a team`)
-    .argument('<labs...>', 'the labs, such as 2 or 1-3')
+    .argument('<parts...>', 'labs such as 2 or 1-3, the name of a column, quiz or hunt')
     .action(lazily(() =>
       require('./course-excuse') as typeof import('./course-excuse'), 'courseExcuseCommand'));
   addCourseCommand(course, 'withdraw')

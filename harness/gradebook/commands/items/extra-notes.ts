@@ -16,13 +16,16 @@ import {
 } from '../../inputs/extra-points';
 import {ListMistake} from '../../inputs/lists/list-mistake';
 import {withLines} from '../../inputs/policy-file';
+import {stateOf} from '../../../grade/model/cells';
 import {EXTRAS} from '../../../grade/model/extras';
 import type {Extra, ExtraKind} from '../../../grade/model/extras';
 import type {Policy, ExtraPolicy} from '../../../grade/model/policy';
 import {naming} from '../../people/name-list';
 import {advisingItem} from '../../reports/items/advising-item';
 import type {Item} from '../../reports/items/item';
-import {asHarmless, joinedItem, offerConfirmation} from '../../reports/items/make';
+import {
+  asHarmless, joinedItem, listingItem, offerConfirmation, unlessConfirmed,
+} from '../../reports/items/make';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
 export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {
@@ -51,7 +54,20 @@ export function findExtraItems(grades: ClassGrades): readonly Item[] {
   const ofLists = all.every(({isEmpty}) => isEmpty) ? asHarmless(items)
     // A line that matches nobody may be that of a student who has left.
     : items.flatMap(item => offerConfirmation(item, {kind: 'lists', facts}, grades));
-  return [...ofLists, ...EXTRAS.flatMap(({kind}) => findTwofoldNames(kind, grades))];
+  const twofold = EXTRAS.flatMap(({kind}) => findTwofoldNames(kind, grades));
+  return [...ofLists, ...twofold, ...findAbsentFromExam(grades)];
+}
+
+/** A hunt has no such item, because its list leaves out everybody who wrote no story. */
+function findAbsentFromExam(grades: ClassGrades): readonly Item[] {
+  const subjects = grades.grades.filter(grade => stateOf(grade, 'quiz') === 'missed')
+    .flatMap(grade => unlessConfirmed({submission: grade.submission, labs: []},
+      {kind: 'absent from exam', people: grades.peopleOf(grade), facts: []}, grades));
+  const remedy = canConfirm(grades)
+    ? 'Add a line for each, or excuse them with: course excuse NAME quiz'
+    : 'Add a line for each, with 0 right answers if the 0 is meant, and grade again';
+  const what = `No line in ${grades.run.policy.quiz?.file}, and so 0 points in the exam`;
+  return listingItem(what, subjects, 'exam-list', remedy);
 }
 
 function notesOnList({kind, heading, handedIn}: Extra, grades: ClassGrades): readonly ListNote[] {

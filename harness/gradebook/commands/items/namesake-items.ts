@@ -75,7 +75,8 @@ function mapLabsToPeople({people, acts}: ClassGrades): ReadonlyMap<Person, reado
 
 function listGrantedLabs(act: ActLine): readonly number[] {
   if (act.type === 'extend') return [act.lab];
-  return act.type === 'excuse' ? act.entries.map(({lab}) => lab) : [];
+  if (act.type !== 'excuse') return [];
+  return act.entries.flatMap(entry => ('lab' in entry ? entry.lab : []));
 }
 
 export function findNamesakes(grades: ClassGrades): readonly Item[] {

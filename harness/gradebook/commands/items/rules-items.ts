@@ -2,13 +2,14 @@
  * Tells staff what today's rules have changed in results that older rules had settled.
  *
  * Promises: each change of rules is one item until somebody confirms it. It names every student
- * whose total moved, or else every rule that changed. Results without a course print the same text.
+ * whose total, maximum or scaled total moved, or else every rule that changed. Results without a
+ * course print the same text.
  * Read next: course-folder/rules-change.ts; journal/former-rules.ts.
  */
 import {kitVersion, withoutBuild} from '../../../parts/build';
-import {findFormerRules, listRulesChanges} from '../../course-folder/rules-change';
+import {findFormerRules, listRulesChanges, withCellMoves} from '../../course-folder/rules-change';
 import type {RecordedChange} from '../../course-folder/rules-change';
-import {hasGradingBeforeSchema8, todaysRulesVersion} from '../../journal/former-rules';
+import {hasGradingBeforeSchema8, RULES_VERSION} from '../../journal/former-rules';
 import type {MovedTotal, RulesChange} from '../../journal/former-rules';
 import {studentLabel} from '../../people/student-label';
 import type {ClassGrades} from '../../points/class-grades';
@@ -35,6 +36,10 @@ const RULES_BY_VERSION: ReadonlyMap<number, readonly string[]> = new Map([
     'excused days cover each submission of the students whom the policy names',
   ]],
   [4, ['a student is in each tutor group of a cell such as "A and B" or "A, B, and C"']],
+  [5, [
+    'a lab\'s column is excused with its lab, and is 0 if the lab was missed',
+    'the total for a platform is scaled up to make up for an excuse',
+  ]],
 ]);
 
 const RULES_FOR_OLD_GRADINGS = [
@@ -75,17 +80,21 @@ function describeMovedStudent(move: MovedTotal, {people, gradeOf}: ClassGrades):
  */
 export function notesOnRules(folder: string, grades: ClassGrades | undefined): readonly string[] {
   if (grades === undefined) return [];
+  const change = withCellMoves(compareFolder(folder, grades), grades);
+  if (change === undefined) return [];
+  const text = describeChange(change, RULES_VERSION, grades);
+  return text === undefined ? [] : [`${text}. ${adviseChecking(change)}.`];
+}
+
+function compareFolder(folder: string, grades: ClassGrades): RulesChange | undefined {
   const from = findFormerRules(grades);
   // A run of this kit that was stopped has also left reports that differ from the journal.
   const mayHaveMoved = hasGradingBeforeSchema8(grades.people.owners.keys()) &&
     withoutBuild(grades.run.kit) !== kitVersion();
-  if (from === undefined && !mayHaveMoved) return [];
+  if (from === undefined && !mayHaveMoved) return undefined;
   const moves = findMovedTotals(folder, grades);
-  if (from === undefined && moves === undefined) return [];
-  const version = todaysRulesVersion(grades.run.policy);
-  const change = {from: from ?? version, ...moves && {moves}};
-  const text = describeChange(change, version, grades);
-  return text === undefined ? [] : [`${text}. ${adviseChecking(change)}.`];
+  if (from === undefined && moves === undefined) return undefined;
+  return {from: from ?? RULES_VERSION, ...moves && {moves}};
 }
 
 /** Returns undefined if the reports show that no total has moved. */
@@ -110,8 +119,13 @@ function describeMove(move: MovedTotal): string {
   return `${studentLabel(move.who, [move.who.submission])} ${describeTotals(move)}`;
 }
 
-function describeTotals({before, after}: MovedTotal): string {
-  return `${before ?? 'none'} -> ${after ?? 'none'}`;
+function describeTotals({before, after, maximum, scaled}: MovedTotal): string {
+  const old = before ?? 'none';
+  return [
+    ...before === after ? [] : [`${old} -> ${after ?? 'none'}`],
+    ...maximum === undefined ? [] : [`maximum ${maximum.before} -> ${maximum.after}`],
+    ...scaled === undefined ? [] : [`scaled total ${old} -> ${scaled}`],
+  ].join(', ');
 }
 
 function adviseChecking({moves}: RulesChange): string {

@@ -7,6 +7,7 @@
  * Read next: lab-marking.ts; marking-items.ts.
  */
 import {computedOnce} from '../../../system/computed-once';
+import {stateOf} from '../../../grade/model/cells';
 import type {Grade} from '../../../grade/model/grade';
 import {withoutConfirmations} from '../../points/confirmations';
 import {findMarkedLabs} from '../../points/marks/marked-by-hand';
@@ -35,8 +36,9 @@ export function makeUnmarkedRule(marked: MarkedLab): UnmarkedRule {
       if (labState(student.grade, lab) === 'excused') return false;
       const entries = grades.entries.standing(student.person);
       if (needed.length > 0) {
-        return needsMarks(student.grade, lab, rows()) &&
-          needed.some(({name}) => entries.every(({column}) => column !== name));
+        return needsMarks(student.grade, lab, rows()) && needed
+          .filter(({name}) => stateOf(student.grade, name) !== 'excused')
+          .some(({name}) => entries.every(({column}) => column !== name));
       }
       return marked.hasHandedIn(student) && entries
         .filter(entry => entry.lab === lab && entry.kind !== 'column')

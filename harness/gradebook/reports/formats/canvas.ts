@@ -23,7 +23,7 @@ import {labsOfPart, unlessInCourse} from './file-items';
 import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook, refuseShiftedRows} from './gradebook-table';
 import {
-  isTotal, listed, matchStudents, membersOf, mostOf, tellDoubts, tellExcused, tellKept,
+  isTotal, listed, matchStudents, membersOf, mostOf, tellDoubts, tellKept, tellScaled,
   tellUnmatched, whyUncounted,
 } from './match-students';
 import type {Matched, StudentRow} from './match-students';
@@ -89,7 +89,7 @@ function filledIn(
     }
     warnOfIgnoredTitle(upload, {...column, title});
     if (isTotal(column)) {
-      tellExcused(matched, 'canvas.csv', tell);
+      tellScaled(matched.grades.values(), 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
     }
     const most = mostOf(grades, column);

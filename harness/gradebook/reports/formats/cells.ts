@@ -6,7 +6,9 @@
  * Read next: upload.ts, which knows whose mark a cell has; canvas.ts; moodle.ts.
  */
 import {isAwaitingTime} from '../../../grade/model/awaiting-time';
+import {stateOf} from '../../../grade/model/cells';
 import type {Grade} from '../../../grade/model/grade';
+import {scaleTotal} from '../../../grade/model/score-sheet';
 import {surePoints} from './match-students';
 import type {GradePart} from './report-maker';
 
@@ -61,8 +63,10 @@ export function waitsInCell(grade: Grade, {lab, extra, column}: GradePart): bool
   return (extra ?? column) === undefined && isAwaitingTime(grade, lab);
 }
 
-export function isExcused({excused = []}: Grade, {lab}: GradePart): boolean {
-  return lab !== undefined && excused.includes(lab);
+export function isExcused(grade: Grade, {lab, extra, column}: GradePart): boolean {
+  if (lab !== undefined) return grade.excused?.includes(lab) === true;
+  const key = extra ?? column;
+  return (key === undefined ? scaleTotal(grade) : stateOf(grade, key)) === 'excused';
 }
 
 /** The points may still come, and an item says why they are missing. */

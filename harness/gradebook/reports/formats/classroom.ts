@@ -105,9 +105,7 @@ function resultOf(
   const isPassed = all.every(({status}) => status === 'pass');
   return {
     version: 1, status: refused !== undefined ? 'error' : isPassed ? 'pass' : 'fail',
-    max_score: (refused ?? unfinished) === undefined
-      ? roundPoints(sumOf([...groups, ...gradedExtras(feedback)], 'pointsMost'))
-      : feedback.pointsMost,
+    max_score: feedback.pointsMost,
     tests: all,
   };
 }

@@ -22,7 +22,7 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
 export function resultJson(whole: Grade): string {
   const {
     typeErrorQuote: _quote, accounts: _accounts, timeZone: _timeZone, isAnonymous: _isAnonymous,
-    isUnlisted: _isUnlisted, notOverdue: _notOverdue, ...grade
+    isUnlisted: _isUnlisted, notOverdue: _notOverdue, cells: _cells, ...grade
   } = whole;
   const labs = grade.labs.map(({brokenEarlier: _broken, earlierStage: _earlier, ...lab}) => ({
     ...lab,

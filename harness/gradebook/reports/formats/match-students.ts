@@ -10,9 +10,11 @@
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
 import {areSimilarIds, isRoundedId, SimilarIds} from '../../inputs/lists/saved-ids';
+import {listExcusedExtras, stateOf} from '../../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../grade/model/extras';
 import {gradebookPoints, settledPoints} from '../../../grade/model/grade';
 import type {Grade, Student} from '../../../grade/model/grade';
+import {scaledMaximum, scaleTotal} from '../../../grade/model/score-sheet';
 import {haveNoNameInCommon, plainKey} from '../../model/name-keys';
 import {oneLine} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
@@ -25,7 +27,7 @@ import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade,
-  | 'submission' | 'student' | 'students' | 'handedInNothing' | 'missed' | 'excused'
+  | 'submission' | 'student' | 'students' | 'handedInNothing' | 'missed' | 'excused' | 'cells'
   | 'adjustments' | 'columns' | 'override' | 'quiz' | 'hunt' | 'isUnlisted' | 'isAnonymous'>;
 
 /** What a row says of its student. */
@@ -96,13 +98,16 @@ export function matchStudents<One extends HandedIn>(
 
 function isIdle({grade}: Member): boolean {
   const {handedInNothing, adjustments, columns, override, quiz, hunt} = grade;
+  const mark = columns?.find(({name}) => stateOf(grade, name) !== 'missed');
   return handedInNothing === true &&
-    (adjustments ?? columns ?? override ?? quiz?.answers ?? hunt?.answers) === undefined;
+    (adjustments ?? mark ?? override ?? quiz?.answers ?? hunt?.answers) === undefined;
 }
 
 /** True if the student has points, a 0 or an excuse. */
 function hasNews(member: Member): boolean {
-  return !isIdle(member) || (member.grade.missed ?? member.grade.excused) !== undefined;
+  const {grade} = member;
+  return !isIdle(member) || (grade.missed ?? grade.excused) !== undefined ||
+    listExcusedExtras(grade).length > 0;
 }
 
 /** A gradebook may use other ids than the course. They count only if some student's id agrees. */
@@ -141,7 +146,7 @@ function compareKeys(
 
 /**
  * The points of a grade for a gradebook. It keeps its total where further submissions may be the
- * same student's: the total would be too low.
+ * same student's: the total would be too low. The total is scaled to make up for excuses.
  */
 export function surePoints(grade: Grade, {lab, extra, column}: GradePart): number | undefined {
   if (column !== undefined) {
@@ -154,8 +159,10 @@ export function surePoints(grade: Grade, {lab, extra, column}: GradePart): numbe
     const hasPoints = grade.held === undefined && settledPoints(grade) !== undefined;
     return isSure && hasPoints ? points : undefined;
   }
-  return lab === undefined && grade.maybeAlso !== undefined
-    ? undefined : gradebookPoints(grade, lab);
+  if (lab !== undefined) return gradebookPoints(grade, lab);
+  if (grade.maybeAlso !== undefined || gradebookPoints(grade) === undefined) return undefined;
+  const total = scaleTotal(grade);
+  return total === 'excused' ? undefined : total;
 }
 
 /** Says how to find out whose submissions these are. */
@@ -325,16 +332,20 @@ export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart
     return extrasOfClass(grades).find(({kind}) => kind === extra)?.pointsMost ?? 0;
   }
   return grades.reduce((most, grade) => Math.max(most, lab === undefined
-    ? grade.pointsMost : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
+    ? scaledMaximum(grade) : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
 }
 
-/** A gradebook's total is out of the same points for everybody, and theirs is out of fewer. */
-export function tellExcused({grades}: Matched, where: string, tell: (line: string) => void): void {
-  const excused = new Set([...grades.values()]
-    .filter(one => one.excused !== undefined && gradebookPoints(one) !== undefined));
-  if (excused.size === 0) return;
-  tell(`${where}: excused from a lab, so the total is out of fewer points: ` +
-    listed([...excused].map(({submission, pointsMost}) => `${submission} (${pointsMost})`)));
+/** Names the students whose total in this file differs from the one in totals.csv. */
+export function tellScaled(
+  grades: Iterable<Grade>, where: string, tell: (line: string) => void,
+): void {
+  const names = [...new Set(grades)].flatMap(grade => {
+    const {submission, total, pointsMost} = grade;
+    const scaled = surePoints(grade, {}) ?? total;
+    return scaled === total ? [] : `${submission} (${total} of ${pointsMost} becomes ${scaled})`;
+  });
+  if (names.length === 0) return;
+  tell(`${where}: the total is scaled to make up for an excuse: ${listed(names)}`);
 }
 
 export function listed(names: readonly string[]): string {

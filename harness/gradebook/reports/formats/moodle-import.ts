@@ -26,7 +26,9 @@ import {decideCell} from './cells';
 import type {Decision} from './cells';
 import {labsOfPart, summarizeCells, unlessInCourse} from './file-items';
 import {labsOf} from './grades-csv';
-import {listed, membersOf, mostOf, surePoints, tellDoubts, tellHeld} from './match-students';
+import {
+  listed, membersOf, mostOf, surePoints, tellDoubts, tellHeld, tellScaled,
+} from './match-students';
 import type {GradePart, ReportContext} from './report-maker';
 import {listCountingLabs} from './totals-csv';
 import {LEAVES_MARKS, partInWords} from './upload';
@@ -65,6 +67,7 @@ export function importFile(all: readonly Grade[], context: ReportContext): strin
   const [lost, sure] = [true, false].map(wanted => rows.filter(row => wanted === labs
     .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
+  tellScaled(sure!.map(({grade}) => grade), 'moodle.csv', tell);
   tellLeftOut({unknown, lost: lost!.map(({grade}) => grade)}, context);
   rememberRows({imported, rows: sure!}, grades, context);
   const parts =

@@ -14,7 +14,7 @@ import {isUnmatched} from '../senders';
 import {labsOfPart, unlessInCourse} from './file-items';
 import {readGradebook, refuseShiftedRows} from './gradebook-table';
 import {
-  isTotal, listed, matchStudents, mostOf, tellDoubts, tellExcused, tellKept, tellUnmatched,
+  isTotal, listed, matchStudents, mostOf, tellDoubts, tellKept, tellScaled, tellUnmatched,
   whyUncounted,
 } from './match-students';
 import {importFile} from './moodle-import';
@@ -84,7 +84,7 @@ function filledIn(
   warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, context);
   warnOfWorkflow(upload, {table, filledRows: [...maximumByRow.keys()], part}, context);
   if (isTotal(part)) {
-    tellExcused(matched, 'moodle-worksheet.csv', tell);
+    tellScaled(matched.grades.values(), 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
   }
   tellKept(upload.listUntouched(matched), 'moodle-worksheet.csv', tell);

@@ -1,7 +1,8 @@
 /**
  * totals.csv has one short row for each student, with only the numbers that make up their grade.
  *
- * Promises: a row's numbers add up to its total. Labs and totals are those that a gradebook gets.
+ * Promises: a row's numbers add up to its total. Labs and totals are those that a gradebook gets,
+ * except that a platform's total is scaled for an excuse.
  * A grade that is held back shows neither points nor reasons. No cell is a formula.
  * Read next: grades-csv.ts, which has the details; grade/model/score-sheet.ts, which has the
  * numbers.
@@ -10,6 +11,7 @@ import {stringify} from 'csv-stringify/sync';
 import {stepGainInWords} from '../../../scenario/course/step-point-words';
 import {counted} from '../../../world/text-layout';
 import {awaitedTimeSentences} from '../../../grade/model/awaiting-time';
+import {stateOf} from '../../../grade/model/cells';
 import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../../grade/model/extras';
 import {gradebookPoints, roundPoints, settledPoints, studentsOf} from '../../../grade/model/grade';
 import type {Grade, LabGrade, Lateness} from '../../../grade/model/grade';
@@ -20,13 +22,14 @@ import type {ScoreLine} from '../../../grade/model/score-sheet';
 import {isWaitingSender} from '../senders';
 import {isKnownToHaveNothing, refusalSentences} from '../lab-states';
 import {listMissingFileSentences} from '../missing-file-words';
-import {labsInWords} from '../remarks';
+import {excusesInWords, labsInWords} from '../remarks';
 import {OVERRIDE, TYPE_PENALTY, joinLines, listChanges, wordLine} from './line-words';
 import {membersOf} from './match-students';
 
 export const TOTALS_FILE = 'totals.csv';
 
 const STUDENT_FIELDS = ['id', 'name', 'email'] as const;
+const FREE_TIME = [['free days left', 'daysLeft'], ['free hours left', 'hoursLeft']] as const;
 /** A note may quote several reasons, each of which could fill a usual cell. */
 const NOTE_LENGTH_MAX = 2_000;
 
@@ -42,12 +45,15 @@ export function totalsCsv(grades: readonly Grade[]): string {
   const withTotal = grades.filter(hasTotal);
   const summands = [listLabs, listExtras, listTermChanges].flatMap(list => list(withTotal));
   const columns = columnsOfClass(withTotal).map(({name}) => name);
+  const freeTime = FREE_TIME.filter(([, field]) => grades.some(own => own[field] !== undefined));
   const header = [
     'submission',
     ...fields.map(field => `student ${field}`),
     ...summands.map(({title}) => plainCell(title)),
     'total',
     'note',
+    'out of',
+    ...freeTime.map(([title]) => title),
   ];
   const rows = grades.flatMap(grade => membersOf(grade).map(student => [
     plainCell(grade.submission),
@@ -55,6 +61,8 @@ export function totalsCsv(grades: readonly Grade[]): string {
     ...summands.map(summand => (hasTotal(grade) ? summand.pointsOf(grade) : undefined)),
     gradebookPoints(grade),
     plainCell(listNotes(grade, columns).join(' '), NOTE_LENGTH_MAX),
+    hasTotal(grade) ? grade.pointsMost : undefined,
+    ...freeTime.map(([, field]) => (grade.held === undefined ? grade[field] : undefined)),
   ]));
   return stringify([header, ...rows]);
 }
@@ -131,6 +139,7 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
   if (held !== undefined) return ['Held back.'];
   const notes = [
     ...isWaitingSender(grade) ? ['Not in students.csv, and so in no gradebook.'] : [],
+    ...describeExcuses(grade),
     ...describeMissingLabs(grade),
     ...refusalSentences(grade),
     ...listMissingFileSentences(grade.labs),
@@ -139,8 +148,8 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
     ...awaitedTimeSentences(grade),
     ...describeMissingLines(grade),
   ];
-  if (grade.excused && hasTotal(grade)) notes.push(`The total is out of ${grade.pointsMost}.`);
-  const unmarked = columns.filter(name => columnPoints(grade, name) === undefined);
+  const unmarked = columns
+    .filter(name => columnPoints(grade, name) === undefined && stateOf(grade, name) !== 'excused');
   if (unmarked.length > 0) notes.push(`No mark: ${unmarked.join(', ')}.`);
   if (slips.length > 0) notes.push('The grader could not finish, so points may be missing.');
   if (maybeAlso !== undefined) {
@@ -198,9 +207,14 @@ function describeMissingLines(grade: Grade): readonly string[] {
     .map(({kind}) => `No line in the list of the ${kind}.`);
 }
 
+function describeExcuses(grade: Grade): readonly string[] {
+  const names = excusesInWords(grade, 'key');
+  return names === '' ? [] : [`Excused: ${names}.`];
+}
+
 /** A lab that was refused is left out, because the refusal explains it. */
 function describeMissingLabs(grade: Grade): readonly string[] {
-  const {notGraded = [], missed = [], pending = [], withdrawn = [], excused = []} = grade;
+  const {notGraded = [], missed = [], pending = [], withdrawn = []} = grade;
   const refused = (grade.refusals ?? []).map(({lab}) => lab);
   const {unwitnessed = [], notOverdue = [], timeZone} = grade;
   const extended = notOverdue.filter(({lab, extendedTo}) => extendedTo && notGraded.includes(lab));
@@ -210,7 +224,6 @@ function describeMissingLabs(grade: Grade): readonly string[] {
   ];
   const otherReason = isKnownToHaveNothing(grade) ? 'Handed in nothing' : 'No graded submission';
   const labsByReason = new Map([
-    ['Excused', excused],
     ['A submission was withdrawn', withdrawn],
     ['Not handed in', missed.filter(lab => !withdrawn.includes(lab))],
     ['No submission, and no 0 yet', unwitnessed],

@@ -36,7 +36,8 @@ export const PEOPLE_KINDS = {
     withholds: 'labs',
     next: EXPLAIN,
     explanation: 'The kit works out all points by today\'s rules, also for labs that an older ' +
-      'version has graded. So grades that you have already published may have changed.',
+      'version has graded. So grades that you have already published may have changed. The ' +
+      'scaled total is the one that Canvas or Moodle gets for a student with an excuse.',
     choices: [
       'Compare results/totals.csv with your gradebook, and tell the students whose total moved.',
       'To keep a student\'s old points, run: course adjust STUDENT LAB POINTS REASON',
@@ -100,9 +101,11 @@ export const PEOPLE_KINDS = {
       'nobody. Once it has a line, a student whom no line matches gets 0 for it.',
     choices: [
       'Correct or complete the list, and run: course report',
+      'If a student need not take the exam, run: course excuse NAME quiz',
       'If a word names both a student and a submission, write "SUBMISSION / ID" in its place.',
     ],
-    confirmIf: 'the list is right, as when a line is for a student who has left',
+    confirmIf: 'the list is right, as when a line is for a student who has left, or a student ' +
+      'without a line should have the 0',
     example: 'exam/points.csv gives 9 of 10 to "s71", but Ada\'s id is s17. She has 0 for the ' +
       'exam until you correct the line.',
   },

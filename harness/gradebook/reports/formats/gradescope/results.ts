@@ -16,6 +16,7 @@ import type {GradedExtra} from '../../../../grade/model/extras';
 import type {Grade} from '../../../../grade/model/grade';
 import {plainText, TEXT_MOST} from '../../../model/plain-text';
 import {waitsForSandbox} from '../../../../grade/model/sandbox-identity';
+import {isScaled, scaleTotal} from '../../../../grade/model/score-sheet';
 import {NOT_GRADED_YET} from '../../remarks';
 import {groupText} from '../groups';
 import type {ScenarioGroup} from '../groups';
@@ -51,6 +52,7 @@ export interface GradescopeTest {
 
 /** A page of a thousand failures helps nobody, and slow pages help least. */
 const ALL_MOST = 600_000;
+const SCALED = 'Your score is scaled up to make up for the work that you are excused from.';
 
 /** @param notices are paragraphs that come before the summary. */
 export function gradescopeResults(
@@ -62,10 +64,15 @@ export function gradescopeResults(
   const extensions = ownDueDates.filter(({because}) => because === 'extension')
     .map(({lab, dueAt}) => `lab ${lab} until ${dueAt}`).join(', ');
   const rows = feedback.labs.map(splitIntoRows);
+  const scaled = scaleTotal(feedback);
+  const score = scaled === 'excused' ? feedback.total : scaled;
+  // The notice must not depend on the points, because those may be hidden.
+  const ofScale = isScaled(feedback) ? [SCALED] : [];
+  const paragraphs = [...notices, ...ofScale, summaryOf(feedback, {showsTotal})];
   return {
-    score: feedback.total,
+    score,
     ...times === undefined ? {} : {execution_time: Math.round(times.wallSeconds * 100) / 100},
-    output: [...notices, summaryOf(feedback, {showsTotal})].join('\n\n'),
+    output: paragraphs.join('\n\n'),
     output_format: 'text', test_output_format: 'text', test_name_format: 'text',
     stdout_visibility: 'hidden',
     tests: [

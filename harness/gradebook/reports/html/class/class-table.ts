@@ -6,6 +6,7 @@
  * Read next: row-notes.ts; filter-script.ts, which sorts and filters the rows.
  */
 import {isAwaitingTime} from '../../../../grade/model/awaiting-time';
+import {stateOf} from '../../../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../../grade/model/extras';
 import {earnedPoints, finalPoints} from '../../../../grade/model/grade';
 import type {Grade} from '../../../../grade/model/grade';
@@ -30,6 +31,8 @@ const FIGURES = {
 
 interface PointsColumn {
   readonly heading: string;
+  /** The name of a column, 'quiz' or 'hunt'. */
+  readonly key?: string;
   /** Undefined if the students' maximums differ. Each cell then has its own. */
   readonly most: number | undefined;
   /** A cell without points names the student's state in this lab. */
@@ -106,9 +109,11 @@ function labColumn(heading: string, {lab, pointsMost}: ClassView['labs'][number]
 /** The exam, the hunt and the course's own columns belong to no lab, so every table has them. */
 function furtherColumns(grades: readonly Grade[]): readonly PointsColumn[] {
   const extras = extrasOfClass(grades).map(({kind, heading, pointsMost}): PointsColumn =>
-    ({heading, most: pointsMost, points: grade => grade[kind]?.points}));
-  const own = columnsOfClass(grades).map(({name, title, pointsMost}): PointsColumn =>
-    ({heading: brief(title, 40), most: pointsMost, points: grade => columnPoints(grade, name)}));
+    ({heading, key: kind, most: pointsMost, points: grade => grade[kind]?.points}));
+  const own = columnsOfClass(grades).map(({name, title, pointsMost}): PointsColumn => ({
+    heading: brief(title, 40), key: name, most: pointsMost,
+    points: grade => columnPoints(grade, name),
+  }));
   return [...extras, ...own];
 }
 
@@ -124,7 +129,8 @@ function pointsCell(grade: Grade, column: PointsColumn): Content {
   const points = column.points(grade);
   if (points === undefined) {
     if (column.waits?.(grade)) return html`<td class="number quiet">no time</td>`;
-    const state = column.lab === undefined ? undefined : labState(grade, column.lab);
+    const state = column.lab === undefined
+      ? column.key && stateOf(grade, column.key) : labState(grade, column.lab);
     if (state !== 'excused' && state !== 'refused') return NOT_GRADED;
     return html`<td class="number quiet">${state}</td>`;
   }

@@ -6,9 +6,12 @@
  */
 import {checksumOf} from '../../../../runner/submission/checksum';
 import {gradedExtras} from '../../../../grade/model/extras';
+import {settledPoints} from '../../../../grade/model/grade';
 import type {Grade} from '../../../../grade/model/grade';
 import {momentInWords} from '../../../model/lateness';
-import {isChange, scoreSheet} from '../../../../grade/model/score-sheet';
+import {
+  isChange, isScaled, scaledMaximum, scaleTotal, scoreSheet,
+} from '../../../../grade/model/score-sheet';
 import type {ScoreLine} from '../../../../grade/model/score-sheet';
 import {describeScope, listCells} from '../../assignment-part';
 import type {AssignmentPart} from '../../assignment-part';
@@ -30,7 +33,8 @@ const TYPE_ERRORS_SHOWN = 100;
 const FILES_SHOWN = 500;
 
 export function totalTab(grade: Grade, reader: Reader): Content {
-  const remarks = listRemarks(grade).map(line => html`<li>${brief(line, 600)}</li>`);
+  const remarks = [...listRemarks(grade), ...describeScaling(grade)]
+    .map(line => html`<li>${brief(line, 600)}</li>`);
   return html`<div class="story"><p class="over">All labs</p>
 <h2><bdi translate="no">${reader.studentName}</bdi>: <span class="count">${
   pointsText(grade.total)} of ${pointsText(grade.pointsMost)}</span></h2>
@@ -57,6 +61,13 @@ export function detailsTab(part: AssignmentPart, seen: Grade, {studentName}: Rea
 ${remarks}${marks}${notesWithoutTab(seen)}<p class="quiet">${describeScope(part)}</p>
 ${attemptsWithoutTab(seen)}${typeErrors(seen)}${seen.digest === '' ? NOTHING : gradedFiles(seen)}
 </div>`;
+}
+
+function describeScaling(grade: Grade): readonly string[] {
+  if (!isScaled(grade) || settledPoints(grade) === undefined) return [];
+  const scaled = `${scaleTotal(grade)} of ${scaledMaximum(grade)}`;
+  return [`Scaled to make up for the excuse, the total is ${scaled}. A gradebook's column for ` +
+    'the total gets this number.'];
 }
 
 /** The labs' tabs tell of step points, caps, adjustments and comments. Refusals are above them. */
