@@ -96,7 +96,7 @@ function listCells(text: string, policy: Policy): readonly CellKey[] {
     return [...labs.length === 0 ? [] : listCountingLabs(labs.join(), policy), ...extras];
   } catch (error) {
     if (!(error instanceof UnknownLab) || known.length === 0) throw error;
-    throw new WrongUse(`${error.message}\nThis course also has: ${known.join(', ')}`);
+    throw new WrongUse(`"${labs.join()}" is neither a lab nor one of: ${known.join(', ')}`);
   }
 }
 

@@ -11,10 +11,11 @@ import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
 import {areSimilarIds, isRoundedId, SimilarIds} from '../../inputs/lists/saved-ids';
 import {listExcusedExtras, stateOf} from '../../../grade/model/cells';
+import type {GradeCell} from '../../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../grade/model/extras';
 import {gradebookPoints, settledPoints} from '../../../grade/model/grade';
 import type {Grade, Student} from '../../../grade/model/grade';
-import {scaledMaximum, scaleTotal} from '../../../grade/model/score-sheet';
+import {isScaled, scaledMaximum, scaleTotal} from '../../../grade/model/score-sheet';
 import {haveNoNameInCommon, plainKey} from '../../model/name-keys';
 import {oneLine} from '../../model/plain-text';
 import {isWaitingSender} from '../senders';
@@ -335,17 +336,21 @@ export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart
     ? scaledMaximum(grade) : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
 }
 
-/** Names the students whose total in this file differs from the one in totals.csv. */
+/** Says what each excuse does to the total in this file. */
 export function tellScaled(
   grades: Iterable<Grade>, where: string, tell: (line: string) => void,
 ): void {
-  const names = [...new Set(grades)].flatMap(grade => {
-    const {submission, total, pointsMost} = grade;
-    const scaled = surePoints(grade, {}) ?? total;
-    return scaled === total ? [] : `${submission} (${total} of ${pointsMost} becomes ${scaled})`;
-  });
-  if (names.length === 0) return;
-  tell(`${where}: the total is scaled to make up for an excuse: ${listed(names)}`);
+  const uploaded = [...new Set(grades)]
+    .filter(grade => grade.override === undefined && surePoints(grade, {}) !== undefined);
+  const tellOf = (text: string, names: readonly string[]): void => {
+    if (names.length > 0) tell(`${where}: ${text}: ${listed(names)}`);
+  };
+  tellOf('the total is scaled to make up for an excuse', uploaded.filter(isScaled).map(grade =>
+    `${grade.submission} (${grade.total} of ${grade.pointsMost} becomes ${scaleTotal(grade)})`));
+  const isUnscaled = ({key, state, wouldCount}: GradeCell): boolean =>
+    typeof key === 'number' && state === 'excused' && !wouldCount;
+  tellOf('excused from a lab that is not overdue, so the total does not make up for it',
+    uploaded.filter(({cells}) => cells?.some(isUnscaled)).map(({submission}) => submission));
 }
 
 export function listed(names: readonly string[]): string {

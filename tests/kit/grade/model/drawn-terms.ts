@@ -76,7 +76,9 @@ export function gradeTerm(term: Term): Grade {
   const {labs, adjustments, typeErrorCount, hasExtras, override} = term;
   const quiz = {points: 4, file: 'quiz.csv', lines: [{names: ['kim'], right: 1, questions: 3}]};
   const marks = hasExtras ? [{column: 'design', points: 3.5}] : [];
+  const missed = labs.flatMap((lab, n) => (lab ? [] : n + 1));
   const settled = settle({
+    emptyLabs: missed.map(lab => ({lab, pointsMost: 10, deadline: 'missed'})),
     labs: labs.flatMap((lab, n) =>
       (lab ? [[{found: findResults(n + 1, lab), submittedAt: noonOf(lab.days)}]] : [])),
     entries: override === undefined ? [] : [{override: {points: override, why: 'oral check'}}],
@@ -85,6 +87,5 @@ export function gradeTerm(term: Term): Grade {
     adjustments: [...adjustments, ...marks].map(mark => ({...mark, reason: 'by hand'})),
     answers: {quiz: {right: 1, questions: 3}},
   }, {...policyFor(term), ...hasExtras && {quiz}});
-  const missed = labs.flatMap((lab, n) => (lab ? [] : n + 1));
   return madeGrade('kim', {...settled, ...missed.length > 0 && {missed, notGraded: missed}});
 }

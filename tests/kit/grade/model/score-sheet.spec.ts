@@ -29,6 +29,11 @@ function readCsv(name: string, grade: Grade): Row {
   return parse<Row>(file, {columns: true})[0]!;
 }
 
+/** Returns the cells between the submission and this column. */
+function listBefore(title: string, row: Row): readonly string[] {
+  return Object.values(row).slice(1, Object.keys(row).indexOf(title));
+}
+
 /** Returns the numbers in a page's table of sums. The last one is the sum. */
 function readSums(markup: ReturnType<typeof totalTab>): number[] {
   const [table] = /<table class="sums">.*?<\/table>/s.exec(String(html`${markup}`))!;
@@ -88,10 +93,21 @@ describe('the lines of a score sheet', () => {
     }
   }));
 
+  it('have the maximum, with a missed lab and without the tests that are not shown', async () => {
+    await fc.assert(fc.property(anyTerm, term => {
+      const grade = gradeTerm(term);
+      const maximum = term.hasExtras ? 39 : 30;
+      expect(scoreSheet(anonymizeGrade(grade)).pointsMost).to.equal(maximum);
+      expect(readCsv('totals.csv', grade)['out of']).to.equal(String(maximum));
+      const shown = maximum - (term.isStaged ? 2 * grade.labs.length : 0);
+      expect(JSON.parse(write('classroom', grade)).max_score).to.equal(shown);
+    }), {...RUNS, numRuns: bySize({usual: 20, full: 1_000})});
+  });
+
   it('add up in both CSV files, where a penalty has one size', holds(grade => {
     const [totals, grades] = [readCsv('totals.csv', grade), readCsv('grades.csv', grade)];
     const cell = (title: string): number => Number(grades[title] ?? 0);
-    expect(addUp(Object.values(totals).slice(1, -2).map(Number)))
+    expect(addUp(listBefore('total', totals).map(Number)))
       .to.be.closeTo(grade.total, 1e-8);
     const given = addUp(['points', 'by hand', 'raised to 0'].map(cell));
     expect(given - cell('type penalty') - cell('late penalty'))
@@ -173,6 +189,6 @@ describe('an adjustment with ten decimals, as a spreadsheet may save it', () => 
 describe('an override of a total that waits for a time', () => {
   it('still makes the row of totals.csv add up', () => {
     const grade = {...gradeTerm({...PLAIN_TERM, override: 7}), awaitingTime: [1]};
-    expect(Object.values(readCsv('totals.csv', grade)).slice(1, -1)).to.deep.equal(['', '7', '7']);
+    expect(listBefore('note', readCsv('totals.csv', grade))).to.deep.equal(['', '7', '7']);
   });
 });

@@ -126,10 +126,10 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 14, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 14, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 14}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 14/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 15, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 15, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 15}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 15/);
   });
 
   it('with newer rules is refused, even if its schema is known', () => {
@@ -142,6 +142,6 @@ describe('a journal', () => {
 
   it('stores a run with a schema that older kits refuse', () => {
     write([madeRun(['kim'])]);
-    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 12, fencedSchema: 2});
+    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 14, fencedSchema: 2});
   });
 });

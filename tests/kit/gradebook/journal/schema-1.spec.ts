@@ -9,8 +9,8 @@ import {
 
 const kim = madeGrade('kim', {labs: [madeLab(1), madeLab(2, 4)]});
 
-/** The accounts only explain a grade, and kit 0.1.0 had none. */
-function asStored({accounts: _accounts, ...grade}: Grade): Grade {
+/** The accounts and the cells only explain a grade, and kit 0.1.0 had neither. */
+function asStored({accounts: _accounts, cells: _cells, ...grade}: Grade): Grade {
   return grade;
 }
 

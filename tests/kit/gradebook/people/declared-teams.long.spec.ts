@@ -335,7 +335,7 @@ describe('declared teams', () => {
     it('has a schema that older kits refuse', async () => {
       await report();
       expect(JSON.parse(course.read('results/journal.jsonl').split('\n')[0]!))
-        .to.include({schema: 12});
+        .to.include({schema: 14});
     });
 
     it('comes along with the results, but not into next year', async () => {

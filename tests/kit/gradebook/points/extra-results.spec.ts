@@ -122,10 +122,11 @@ describe('a total with an exam', () => {
   });
 
   it('is as it was until somebody has answers', () => {
-    const without = gradesBy(DEFAULT_POLICY).map(({policy: _digest, ...grade}) => grade);
+    const withoutOpenCells = ({policy: _digest, cells, ...grade}: Grade) =>
+      ({...grade, cells: cells!.filter(({state}) => state !== 'open')});
+    const without = gradesBy(DEFAULT_POLICY).map(withoutOpenCells);
     for (const policy of [policyWith(), policyWith([])]) {
-      expect(gradesBy(policy).map(({policy: _digest, ...grade}) => grade))
-        .to.deep.equal(without);
+      expect(gradesBy(policy).map(withoutOpenCells)).to.deep.equal(without);
     }
   });
 

@@ -1,7 +1,7 @@
 /** What the table of a class says beside the points. */
 import {expect} from 'chai';
 import {gradeTable} from '../../../../harness/gradebook/reports/grade-table';
-import {allLabs} from '../../../../harness/scenario/labs';
+import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {madeGrade, madeLab, madeScenario} from '../grading/made-grades';
 
 describe('the table of a class', () => {
@@ -20,12 +20,20 @@ describe('the table of a class', () => {
     expect(noteOn(madeGrade('kim', {labs}))).to.equal('not written yet');
   });
 
-  it('says so if a lab\'s column is not its final points', () => {
-    const footnotes = (change: Parameters<typeof madeGrade>[1]): string =>
-      gradeTable([madeGrade('kim', change)], allLabs().slice(0, 1)).slice(2).join();
-    const adjustments = [{lab: 1, points: -1, reason: 'untidy'}];
-    expect(footnotes({late})).to.match(/before lateness and adjustments\. totals\.csv has/);
-    expect(footnotes({adjustments})).to.equal(footnotes({late}));
-    expect(footnotes({late: [{...late[0]!, points: 0}]})).to.equal('');
+  function listCells(change: Parameters<typeof madeGrade>[1]): readonly string[] {
+    const [, row, ...footnotes] = gradeTable([madeGrade('kim', change)], [findLab('1')]);
+    expect(footnotes).to.deep.equal([]);
+    return row!.trim().split(/ {2,}/).slice(1);
+  }
+
+  it('has a lab\'s points after lateness and adjustments, as a gradebook gets them', () => {
+    const adjustments = [{lab: 1, points: -0.5, reason: 'untidy'}];
+    expect(listCells({late, adjustments, total: 8.5}).slice(0, 2)).to.deep.equal(['8.5', '8.5']);
+    expect(listCells({awaitingTime: [1]}).slice(0, 2)).to.deep.equal(['no time', '-']);
+  });
+
+  it('has the scaled total too, if an excuse changes what a platform gets', () => {
+    const cells = [{key: 'quiz', pointsMost: 5, state: 'excused', wouldCount: true}] as const;
+    expect(listCells({cells, total: 8})).to.deep.equal(['10', '8', '12']);
   });
 });

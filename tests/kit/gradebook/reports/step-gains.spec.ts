@@ -105,7 +105,7 @@ describe('step points in reports', () => {
   it('are in the note of totals.csv, and in the last column of grades.csv', () => {
     const files = gradesCsv.write([grade], context());
     const rowsOf = (file: string): string[][] => parse(String(files.get(file)));
-    expect(rowsOf('totals.csv')[1]!.slice(-2)).to.deep.equal(['4', REASON]);
+    expect(rowsOf('totals.csv')[1]!.slice(-3, -1)).to.deep.equal(['4', REASON]);
     expect(rowsOf('grades.csv').map(row => row.at(-1))).to.deep.equal(['step points', REASON]);
   });
 

@@ -87,7 +87,7 @@ describe('npm start', () => {
 
   it('names the file with the grades, and the README\'s command for a real class', () => {
     const [, file = ''] = /^The grades are in (.*)$/m.exec(started.out) ?? [];
-    expect(read(file)).to.match(/^submission,.*,total,note\n/);
+    expect(read(file)).to.match(/^submission,.*,total,note,out of\n/);
     const [command] = /npx flotilla grade .*/.exec(readKitFile('README.md'))!;
     expect(started.out).to.include(`\n  ${command}\n`);
   });

@@ -34,22 +34,31 @@ function lateBy(points: number): Lateness {
 }
 
 describe('totals.csv', () => {
-  it('has only the student, the labs, the total and a note, if nothing else counts', () => {
+  it('has only the student, the labs, the total, a note and the maximum, if nothing else counts', () => {
     const ben = madeGrade('ben', {labs: [madeLab(1, 4.76), madeLab(4, 3)], total: 7.76});
-    expect(totalsCsv([ben]))
-      .to.equal(`submission,${LAB_1},lab 4 lab-4 (of 10),total,note\nben,4.76,3,7.76,\n`);
+    expect(totalsCsv([ben])).to.equal(
+      `submission,${LAB_1},lab 4 lab-4 (of 10),total,note,out of\nben,4.76,3,7.76,,20\n`);
   });
 
   it('has its columns in a fixed order, if everything counts', () => {
     const kim = madeGrade('kim', {
       student: {id: 's1', name: 'Kim', email: 'kim@example.edu'}, late: [lateBy(1)],
       columns: [DESIGN], quiz: {points: 2, pointsMost: 3}, hunt: {points: 1, pointsMost: 2},
-      typePenalty: 0.5, override: {points: 7, why: 'oral check'}, total: 7,
+      typePenalty: 0.5, override: {points: 7, why: 'oral check'}, total: 7, daysLeft: 2,
     });
     expect(Object.keys(rowsOf(kim)[0]!)).to.deep.equal([
       'submission', 'student id', 'student name', 'student email', LAB_1, 'design (of 5)',
       'quiz (of 3)', 'hunt (of 2)', 'type penalty', 'change by override', 'total', 'note',
+      'out of', 'free days left',
     ]);
+  });
+
+  it('has the free days or hours that are left, unless the grade is held back', () => {
+    const held = madeGrade('kim', {daysLeft: 2, held: 'an inquiry'});
+    const rows = rowsOf(madeGrade('ada', {daysLeft: 0}), held);
+    expect(rows.map(row => [row['out of'], row['free days left']]))
+      .to.deep.equal([['10', '0'], ['', '']]);
+    expect(rowsOf(madeGrade('ada', {hoursLeft: 30}))[0]).to.include({'free hours left': '30'});
   });
 
   it('tells a missing line of an exam from wrong answers', () => {
@@ -127,7 +136,7 @@ describe('totals.csv', () => {
 
   it('says what an excused student\'s total is out of', () => {
     const [ada, kim] = rowsOf(madeGrade('ada'), madeGrade('kim', {excused: [2], pointsMost: 10}));
-    expect(kim!.note).to.equal('Excused: lab 2. The total is out of 10.');
+    expect(kim).to.include({'note': 'Excused: lab 2.', 'out of': '10'});
     expect(ada!.note).to.equal('');
   });
 
