@@ -45,13 +45,13 @@ export type CellFact =
 export interface ModelCell {
   readonly name: CellName;
   readonly state: 'excused' | 'graded' | 'missed' | 'due' | 'open';
-  /** Only a graded or a missed cell has points. */
+  /** Only a graded or a missed cell has points, and only if the student has a total. */
   readonly points?: number;
 }
 
 export interface ModelGrade {
   readonly cells: readonly ModelCell[];
-  /** It is undefined until a cell has points. */
+  /** The 0 for a missing line in a list makes no total by itself. */
   readonly total: number | undefined;
   readonly maximum: number;
   readonly excusedWorth: number;
@@ -75,10 +75,12 @@ export class CellModel {
 
   grade(who: number): ModelGrade {
     const begun = CELLS.filter(name => this.hasBegun(name));
-    const cells = begun.map((name): ModelCell =>
+    const decided = begun.map((name): ModelCell =>
       (this.isExcused(who, name) ? {name, state: 'excused'} : this.withoutExcuse(who, name)));
-    const points = cells.flatMap(cell => cell.points ?? []);
-    const total = points.length === 0 ? undefined : round(sum(points));
+    const hasTotal = decided.some(({name, state}) =>
+      state === 'graded' || state === 'missed' && isLab(name));
+    const cells = hasTotal ? decided : decided.map(({name, state}) => ({name, state}));
+    const total = hasTotal ? round(sum(decided.map(({points = 0}) => points))) : undefined;
     const maximum = sumWorth(cells.filter(isInMaximum));
     const excusedWorth = sumWorth(
       cells.filter(({name, state}) => state === 'excused' && this.wouldCount(who, name)));

@@ -52,7 +52,7 @@ export class CellFiles {
       [name, {points: WORTH_BY_CELL[name], lab: LAB_BY_COLUMN[name]}]);
     const titles = this.listCanvasCells().map(cell => [cell, titleInCanvas(cell)]);
     this.write('course/course.json', JSON.stringify({
-      ...JSON.parse(fs.readFileSync(path.join(this.course, 'course.json'), 'utf8')) as object,
+      ...this.readSettings(),
       labs: Object.fromEntries(labs), columns: Object.fromEntries(columns),
       quiz: {points: WORTH_BY_CELL.quiz}, hunt: {points: WORTH_BY_CELL.hunt}, formats: [],
       late: {penaltyPerDay: PENALTY_PER_DAY, daysFree: this.setting.freeDays},
@@ -71,6 +71,17 @@ export class CellFiles {
     return [path.join(this.root, folder), '--roster', roster];
   }
 
+  /** Adds an overdue lab 3 to the settings, and returns Canvas's download with hidden names. */
+  writeAnonymousLab(points: number, senders: readonly string[]): string {
+    const settings = this.readSettings();
+    const labs = {...settings.labs, 3: {points, due: dateOn(-2, 12)}};
+    this.write('course/course.json', JSON.stringify({...settings, labs}));
+    for (const [position, sender] of senders.entries()) {
+      this.write(`anonymous/${sender}_${70 + position}_replication.ts`, `// 10 by ${sender}\n`);
+    }
+    return path.join(this.root, 'anonymous');
+  }
+
   writeList(list: List, lines: readonly {who: number; right: number}[]): void {
     const rows = lines.map(({who, right}) => [idOf(who), right, QUESTION_COUNT]);
     this.write(`course/${list === 'quiz' ? 'exam' : list}/points.csv`,
@@ -84,6 +95,10 @@ export class CellFiles {
       status: 'No submission',
     }));
     return this.write('worksheet.csv', writeWorksheet(rows, 'UTC', WHOLE_WORTH));
+  }
+
+  private readSettings(): {readonly labs?: object} {
+    return JSON.parse(fs.readFileSync(path.join(this.course, 'course.json'), 'utf8')) as object;
   }
 
   private listCanvasCells(): readonly (CellName | 'total')[] {

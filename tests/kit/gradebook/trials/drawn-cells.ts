@@ -33,7 +33,7 @@ export interface CellTerm {
 }
 
 /** Most events are about a few students, so that they meet in one grade. */
-const who = fc.constantFrom(0, 0, 0, 1, 1, 2, 3);
+const who = fc.constantFrom(0, 0, 1, 1, 2, 3);
 const lab = fc.constantFrom(...CELL_LABS);
 const someStudents = fc.subarray([...STUDENTS], {minLength: 1, maxLength: 4});
 
@@ -46,15 +46,15 @@ function drawEvent(excusable: readonly CellName[]): fc.Arbitrary<CellEvent> {
     fc.WeightedArbitrary<CellEvent> => ({weight, arbitrary});
   const days = fc.constantFrom(1, 2, 4);
   const column = fc.constantFrom('review1', ...COLUMNS);
-  const cell = fc.constantFrom(...CELL_LABS, ...excusable);
+  const cell = fc.constantFrom(1, ...CELL_LABS, ...excusable);
   const undone = fc.constantFrom('excuse', 'excuse', 'mark', 'extension');
   return fc.oneof(
     weigh(3, fc.record({type: fc.constant('wait'), days})),
-    weigh(3, drawDownload(lab)),
+    weigh(2, drawDownload(lab)),
     weigh(3, fc.constant({type: 'zeros'})),
     weigh(6, fc.record({type: fc.constant('mark'), who, column, points: fc.nat(4)})),
-    weigh(5, fc.record({type: fc.constant('excuse'), who, cell})),
-    weigh(2, fc.record(
+    weigh(7, fc.record({type: fc.constant('excuse'), who, cell})),
+    weigh(3, fc.record(
       {type: fc.constant('list'), list: fc.constantFrom(...LISTS), present: someStudents})),
     weigh(2, fc.record({type: fc.constant('extension'), who, lab, days})),
     weigh(1, fc.record({type: fc.constant('adjustment'), who, lab})),
