@@ -10,7 +10,8 @@ import type {Lab} from '../../scenario/labs';
 import {isAwaitingTime} from '../../grade/model/awaiting-time';
 import {stateOf} from '../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../grade/model/extras';
-import {finalPoints} from '../../grade/model/grade';
+import type {ExtraKind} from '../../grade/model/extras';
+import {finalPoints, settledPoints} from '../../grade/model/grade';
 import type {Grade, LabGrade} from '../../grade/model/grade';
 import {isScaled, scaleTotal} from '../../grade/model/score-sheet';
 import {listChanges, noteLines} from './formats/line-words';
@@ -40,7 +41,7 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
   ];
   const rows = grades.map(grade => [
     grade.submission, ...labs.map(lab => showLab(grade, lab.number)),
-    ...extras.map(({kind}) => showExtra(grade, kind, grade[kind]?.points)),
+    ...extras.map(({kind}) => showExtra(grade, kind, extraPoints(grade, kind))),
     ...columns.map(({name}) => showExtra(grade, name, columnPoints(grade, name))),
     String(finalPoints(grade) ?? NEVER), ...hasScaled ? [showScaledTotal(grade)] : [],
     ...isUnsafe ? [labsInWords(unsafeLabs(grade))] : [], noteOn(grade),
@@ -62,6 +63,11 @@ function showLab(grade: Grade, lab: number): string {
   if (isAwaitingTime(grade, lab)) return 'no time';
   const hasStandIns = grade.labs.some(own => own.lab === lab && isWithStandIns(own));
   return `${finalPoints(grade, lab) ?? NEVER}${hasStandIns ? '*' : ''}`;
+}
+
+/** A 0 for a missing line reaches no gradebook until the student has a total. */
+function extraPoints(grade: Grade, kind: ExtraKind): number | undefined {
+  return settledPoints(grade) === undefined ? undefined : grade[kind]?.points;
 }
 
 function showExtra(grade: Grade, key: string, points: number | undefined): string {

@@ -131,7 +131,8 @@ describe('a doubt in a course', () => {
     trial.handIn('one/s100', 8);
     expect(await trial.gradeWithZeros(1, 'one')).to.match(UPLOAD);
     trial.write('course/exam.csv', 'name,right,questions\nAda Lovelance,8,10\n');
-    expect(await trial.grade(1, 'one')).to.match(ONE_DOUBT);
+    // The other item names the students who have no line.
+    expect(await trial.grade(1, 'one')).to.include('2 items can still change a grade (exam-list)');
     expect(await confirm(listCodes())).to.match(UPLOAD);
   });
 });

@@ -8,6 +8,8 @@ import {parse} from 'csv-parse/sync';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {scaleTotal} from '../../../../harness/grade/model/score-sheet';
+import {currentGrades} from '../../../../harness/gradebook/course-folder/course-journal';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {emailOf, idOf, LABS, NAMES} from './trial-course';
 import type {TrialCourse} from './trial-course';
@@ -42,9 +44,10 @@ export class Exports {
   expectEqualGradebooks(): void {
     for (const who of NAMES.keys()) {
       const expected = this.readPoints(TOTALS, who);
+      const uploaded = expected.with(-1, this.scaleForExcuse(expected.at(-1)!, who));
       for (const gradebook of GRADEBOOKS) {
         expect(this.readPoints(gradebook, who).join(), `${idOf(who)} in ${gradebook.file}`)
-          .to.equal(expected.join());
+          .to.equal(uploaded.join());
       }
       if (this.isHeld(who)) expect(expected.join(''), `the held ${idOf(who)}`).to.equal('');
       else this.expectTotalInDetails(who);
@@ -80,6 +83,14 @@ export class Exports {
       const hasHold = members.some(who => this.isHeld(who));
       expect(answers.length, `the answers to ${folder} in feedback.zip`).to.equal(hasHold ? 0 : 1);
     }
+  }
+
+  /** totals.csv has the plain total. laws/any-cells.long.spec.ts checks the scaling by itself. */
+  private scaleForExcuse(total: string, who: number): string {
+    if (total === '' || !this.findLine(TOTALS, who)['note']!.includes('Excused')) return total;
+    const {grades} = currentGrades(this.trial.open());
+    const scaled = scaleTotal(grades.find(({student}) => student?.email === emailOf(who))!);
+    return scaled === 'excused' ? '' : String(scaled);
   }
 
   private expectTotalInDetails(who: number): void {

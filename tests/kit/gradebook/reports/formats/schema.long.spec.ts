@@ -22,7 +22,7 @@ const ONLY_IN_FEEDBACK = [
   'isMasked', 'isOfLoading', 'earlierStage', 'mayBeCappedLater', 'pointsOwed',
 ];
 /** These are fields of the grade itself. The result does have a lateness's `timeZone`. */
-const ONLY_ON_PAGES = ['accounts', 'timeZone', 'isAnonymous', 'isUnlisted', 'notOverdue'];
+const ONLY_ON_PAGES = ['accounts', 'cells', 'timeZone', 'isAnonymous', 'isUnlisted', 'notOverdue'];
 
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
   return {...PLAIN, ...changes};

@@ -54,10 +54,10 @@ describe('after an upload,', () => {
 
       it('has EX for as long as the kit excuses the student', async () => {
         await upload('excuse', CLEO);
-        expect([read(CLEO), read(CLEO, 'total')]).to.deep.equal(['EX', '']);
+        expect([read(CLEO), read(CLEO, 'total')]).to.deep.equal(['EX', 'EX']);
         exportAgain();
         await upload('excuse', CLEO);
-        expect(read(CLEO)).to.equal('0');
+        expect([read(CLEO), read(CLEO, 'total')]).to.deep.equal(['0', '0']);
       });
 
       it('loses a 0 by an extension, and a whole column by an undo', async () => {
@@ -253,7 +253,7 @@ describe('in a term with teams,', () => {
     return withStaff(new TeamStaff({...term, steps}, 'declaration', settings), async staff => {
       staff.trial.reports = ['csv'];
       await staff.enterTerm();
-      expect(staff.trial.gradebook()['s100']).to.equal('EX,,,1');
+      expect(staff.trial.gradebook()['s100']).to.equal('EX,,,2');
       new Exports(staff.trial).expectEqualGradebooks();
     });
   });

@@ -1,6 +1,7 @@
 /** Each item about the class, its teams, the settings or the record goes with its remedy. */
 import {expect} from 'chai';
 import fs from 'node:fs';
+import {excuseFromLabs} from '../../../../../harness/gradebook/commands/course/course-excuse';
 import {
   adjustPoints, extendDueDate,
 } from '../../../../../harness/gradebook/commands/course/course-adjust';
@@ -87,6 +88,12 @@ async function gradeWithOtherPartner(trial: TrialCourse): Promise<void> {
   await gradeUploads(trial, ['s100+s104']);
 }
 
+async function gradeWithExam(trial: TrialCourse, ids: readonly string[]): Promise<void> {
+  const lines = ids.map(id => `${id},9,10\n`).join('');
+  trial.write('course/exam/points.csv', `student,right,questions\n${lines}`);
+  await gradeUploads(trial, ['s100']);
+}
+
 describe('the remedies for people, settings and the record', () => describeRemedies(PEOPLE_KINDS, {
   'record': [{
     when: 'the journal has a conflicted copy',
@@ -151,18 +158,20 @@ describe('the remedies for people, settings and the record', () => describeRemed
     when: 'it is right', settings: FRIDAY, raise: misspellGroup, advice: '"NAME": {"labs": {}}',
     follow: trial => editAndReport(trial, {sections: {...FRIDAY.sections, Firday: {labs: {}}}}),
   }],
-  'exam-list': {
-    settings: {quiz: {points: 10}},
-    async raise(trial) {
-      trial.write('course/exam/points.csv', 'student,right,questions\ns910,9,10\n');
-      await gradeUploads(trial, ['s100']);
-    },
+  'exam-list': [{
+    when: 'a line is misspelt', settings: {quiz: {points: 10}},
+    raise: trial => gradeWithExam(trial, ['s910', 's101', 's102', 's103', 's104']),
     advice: 'Correct or complete the list',
     follow(trial) {
       editFile(trial, 'exam/points.csv', 's910', 's100');
       report(trial);
     },
-  },
+  }, {
+    when: 'a student was ill', settings: {quiz: {points: 10}},
+    raise: trial => gradeWithExam(trial, ['s100', 's101', 's102', 's103']),
+    advice: 'course excuse NAME quiz',
+    follow: trial => excuseFromLabs(trial.open(), {student: 's104', labs: 'quiz'}),
+  }],
   'unknown-sender': [{
     when: 'she is in the class', raise: trial => gradeUploads(trial, ['s100', 'homework']),
     advice: '--roster roster.csv', follow: trial => gradeWithRoster(trial, 'homework,s104'),
