@@ -110,7 +110,7 @@ describe(`the cells of a term that ${LAST_RELEASE} has stored`, () => {
     }
   });
 
-  it('are refused by the release with nothing but the line of an excuse from the exam', async () => {
+  it('are refused by the release with only the line of an excuse from the exam', async () => {
     using course = await StoredCourse.unpack(LAST_RELEASE, 'cells');
     const stored = course.readJournal();
     await course.run(kits().today, 'excuse', 's103', 'quiz');

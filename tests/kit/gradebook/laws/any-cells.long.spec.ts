@@ -58,6 +58,10 @@ async function enterEvents(staff: CellStaff, events: readonly CellEvent[]): Prom
 
 async function endTerm(staff: CellStaff): Promise<void> {
   const {files, setting: {platform}} = staff;
+  // A worksheet gets the total only in a report of several graded labs.
+  if (platform === 'Moodle' && !staff.model.hasBegun(2)) {
+    await staff.take({type: 'download', lab: 2, senders: [4]});
+  }
   const worksheet = platform === 'Moodle' ? ['1-2', '--moodle', files.writeWorksheet()] : [];
   const printed = await staff.run('report', ...worksheet, '--anyway');
   expectGradebooks(staff, {isWhole: true});

@@ -68,7 +68,8 @@ export function expectGradebooks(staff: CellStaff, {isWhole}: {isWhole: boolean}
 function expectCanvas({model, setting, files}: CellStaff, who: number, isWhole: boolean): void {
   const found = shown.readCanvas(files.course, idOf(who));
   const optional = [...CELL_LABS, 'review1', 'review2'] as const;
-  const fields: Field[] = [...optional.filter(cell => isWhole || cell in found), 'midterm', ...LISTS];
+  const fields: Field[] =
+    [...optional.filter(cell => isWhole || cell in found), 'midterm', ...LISTS];
   if (setting.platform === 'Canvas') fields.push('uploaded');
   // An excuse from a cell that has not begun may be sent early, or may replace an earlier mark.
   const early = CELLS.filter(cell => found[cell] === 'EX' && model.isExcused(who, cell));
