@@ -117,7 +117,7 @@ export class CellModel {
       fact.type === type && fact.who === who && fact.cell === cell);
   }
 
-  /** Nobody marks an excused student, so a column also counts if staff would owe her a mark. */
+  /** An excused column also counts if staff would owe her a mark, because they will give none. */
   private wouldCount(who: number, name: CellName): boolean {
     if (isInMaximum(this.withoutExcuse(who, name))) return true;
     const lab = LAB_BY_COLUMN[name];
