@@ -94,9 +94,11 @@ export function expectTable({model}: CellStaff, printed: string): number {
   });
   for (const {who, found} of rows) {
     const {total = '-', uploaded = total} = found;
-    expectFields(`the printed table for ${idOf(who)}`, {...found, uploaded},
-      spellGrade(model.grade(who), {excused: 'excused', empty: '-'}),
-      [...CELLS, 'total', 'uploaded'], '-');
+    const wanted = spellGrade(model.grade(who), {excused: 'excused', empty: '-'});
+    // A grading prints only its own students, and no column in which none of them has points.
+    const fields = ([...CELLS, 'total', 'uploaded'] as const)
+      .filter(field => field in found || wanted[field] !== 'excused');
+    expectFields(`the printed table for ${idOf(who)}`, {...found, uploaded}, wanted, fields, '-');
   }
   return rows.length;
 }
