@@ -135,9 +135,11 @@ export function expectAnonymousView(
   const named = STUDENTS.map(who => {
     const {cells, total, maximum} = model.grade(who);
     const hasLab = cells.some(({name, state}) => typeof name === 'number' && state === 'graded');
-    return {id: idOf(who), total, maximum: hasLab ? maximum : maximum + worth};
+    return {id: idOf(who), total, maximum: hasLab ? maximum : maximum + worth, hasLab};
   });
-  const rows = [...named, ...senders.map(id => ({id, total: worth, maximum: worth}))];
+  const anonymous = senders.map(id => ({id, total: worth, maximum: worth}));
+  // If no other lab has work that counts, the staff's pages have only the anonymous submissions.
+  const rows = [...named.some(({hasLab}) => hasLab) ? named : [], ...anonymous];
   for (const {id, total, maximum} of rows.filter(row => row.total !== undefined)) {
     const wanted = {total: String(total), maximum: String(maximum)};
     for (const [where, found] of Object.entries({
