@@ -22,7 +22,7 @@ export interface CellFacts {
   /** She has graded work, a mark or a line of a list in these cells. */
   readonly filled: readonly CellKey[];
   readonly excuses: readonly CellKey[];
-  /** Somebody in the class has a mark that counts in these columns. */
+  /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns: readonly string[];
   /** True for a sender whose other work is unknown. She lacks no exam. */
   readonly hasNoTerm: boolean;
@@ -86,7 +86,7 @@ function decideColumns(
     const hasBegun = begunColumns.includes(key);
     const ofLab = labs.find(own => own.key === lab);
     if (isExcusedFrom(key, excuses, policy)) {
-      // Nobody marks an excused student, so her empty cell counts as soon as its lab would.
+      // An excused student gets no mark, so her empty cell counts as soon as its lab would.
       const isFree = lab === undefined || policy.labs[lab]?.points === 0;
       return excuse(cell, {wouldCount: hasBegun && (hasMark || isFree || isOwed(ofLab))});
     }

@@ -64,7 +64,7 @@ export interface Unsettled extends DueFor {
   readonly emptyLabs?: readonly ExpectedLab[];
   /** She is excused from these columns, exams and hunts. `entries` has her excused labs. */
   readonly excusedExtras?: readonly string[];
-  /** Somebody in the class has a mark that counts in these columns. */
+  /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns?: readonly string[];
 }
 

@@ -53,7 +53,7 @@ export interface Class {
   readonly acts: PersonalActs;
   readonly entries: StaffEntries;
   readonly comments: StaffComments;
-  /** Somebody has a mark that counts in these columns. */
+  /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns: readonly string[];
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */

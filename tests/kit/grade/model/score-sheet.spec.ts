@@ -101,7 +101,7 @@ describe('the lines of a score sheet', () => {
       expect(readCsv('totals.csv', grade)['out of']).to.equal(String(maximum));
       const shown = maximum - (term.isStaged ? 2 * grade.labs.length : 0);
       expect(JSON.parse(write('classroom', grade)).max_score).to.equal(shown);
-    }), {...RUNS, numRuns: bySize({usual: 20, full: 1_000})});
+    }), {seed: 1, numRuns: bySize({usual: 20, full: 1_000})});
   });
 
   it('add up in both CSV files, where a penalty has one size', holds(grade => {

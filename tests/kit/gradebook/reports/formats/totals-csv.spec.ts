@@ -34,7 +34,7 @@ function lateBy(points: number): Lateness {
 }
 
 describe('totals.csv', () => {
-  it('has only the student, the labs, the total, a note and the maximum, if nothing else counts', () => {
+  it('has only the student, the labs, the sums and a note, if nothing else counts', () => {
     const ben = madeGrade('ben', {labs: [madeLab(1, 4.76), madeLab(4, 3)], total: 7.76});
     expect(totalsCsv([ben])).to.equal(
       `submission,${LAB_1},lab 4 lab-4 (of 10),total,note,out of\nben,4.76,3,7.76,,20\n`);

@@ -1,10 +1,10 @@
 /** Each item about the class, its teams, the settings or the record goes with its remedy. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {excuseFromLabs} from '../../../../../harness/gradebook/commands/course/course-excuse';
 import {
   adjustPoints, extendDueDate,
 } from '../../../../../harness/gradebook/commands/course/course-adjust';
+import {excuseFromLabs} from '../../../../../harness/gradebook/commands/course/course-excuse';
 import {confirmItems} from '../../../../../harness/gradebook/commands/course/course-confirm';
 import {reportCourse} from '../../../../../harness/gradebook/commands/course/course-report';
 import {findAllItems} from '../../../../../harness/gradebook/commands/course/course-reports';
