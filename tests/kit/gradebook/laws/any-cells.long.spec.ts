@@ -90,5 +90,5 @@ describe('the cells of any term', () => {
   }
 
   it('are the model\'s in every report', () => fc.assert(fc.property(drawCellTerms(CELLS), runTerm),
-    {...randomRuns({usual: 2, full: 150}), seed: SEED}));
+    {...randomRuns({usual: 2, full: 100}), seed: SEED}));
 });

@@ -44,7 +44,7 @@ function readResult(course: string, name: string): string {
 
 export function readTotals(course: string, id: string): Shown {
   return pickFields(findRow(course, 'totals.csv', id), [
-    ...listTitles('lab N '), ['total', 'total'], ['maximum', 'out of'],
+    ...listTitles('lab N\\b'), ['total', 'total'], ['maximum', 'out of'],
     ['free days', 'free days left'],
   ]);
 }
@@ -63,7 +63,7 @@ export function readCanvas(course: string, id: string): Shown {
 
 export function readMoodle(course: string, id: string): Shown {
   return pickFields(findRow(course, 'moodle.csv', id),
-    [...listTitles('Lab N '), ['uploaded', 'Total']]);
+    [...listTitles('Lab N\\b'), ['uploaded', 'Total']]);
 }
 
 export function readWorksheet(course: string, id: string): Shown {
