@@ -49,6 +49,9 @@ function expectFields(
 /** @param isWhole is false after a command that may leave unchanged labs out of canvas.csv. */
 export function expectGradebooks(staff: CellStaff, {isWhole}: {isWhole: boolean}): void {
   const {model, setting: {platform, freeDays}, files: {course}} = staff;
+  // grades.csv has the details of tests, so it lists only the labs in which some work counts.
+  const testedLabs = CELL_LABS.filter(lab =>
+    STUDENTS.some(who => model.find('work', who, lab) && !model.isExcused(who, lab)));
   for (const who of STUDENTS) {
     const [id, grade] = [idOf(who), model.grade(who)];
     expectFields(`totals.csv for ${id}`, shown.readTotals(course, id), {
@@ -56,7 +59,7 @@ export function expectGradebooks(staff: CellStaff, {isWhole}: {isWhole: boolean}
       ...freeDays > 0 && {'free days': String(grade.freeDaysLeft)},
     }, [...CELLS, 'total', 'maximum', 'free days']);
     expectFields(`grades.csv for ${id}`, shown.readGrades(course, id), spellDetails(grade),
-      [...CELLS, 'total', 'maximum']);
+      [...testedLabs, ...OTHER_CELLS, 'total', 'maximum']);
     if (platform === 'Moodle') {
       expectFields(`moodle.csv for ${id}`, shown.readMoodle(course, id),
         spellGrade(grade, {excused: '-', empty: '-'}), [...CELLS, 'uploaded'], '-');
