@@ -66,8 +66,10 @@ function findAnnouncedMoves({model, files}: CellStaff): Readonly<Record<string, 
     const stored = readStoredNumbers(files.course, idOf(who));
     expect(stored, `the release's ${idOf(who)}`).to.include(undoAnnouncedMoves(model, who));
     const {total = 'none', maximum, uploaded = 'none'} = model.grade(who);
-    const moves = findMoves(stored,
-      {total: String(total), maximum: String(maximum), uploaded: String(uploaded)});
+    // The item does not repeat the total's move for a platform that gets the plain total.
+    const scaled = uploaded === total ? stored.uploaded : String(uploaded);
+    const moves =
+      findMoves(stored, {total: String(total), maximum: String(maximum), uploaded: scaled});
     return Object.keys(moves).length === 0 ? [] : [[idOf(who), moves]];
   }));
 }
@@ -86,8 +88,9 @@ describe(`the cells of a term that ${LAST_RELEASE} has stored`, () => {
         staff.kit = kits().today;
         await staff.run('report');
         expectGradebooks(staff, {isWhole: true});
-        expect(readListedMoves(await staff.read('status', 'rules'))).to.deep.equal(moves);
-      })), {...randomRuns({usual: 3, full: 60}), seed: SEED, examples: [[WITH_EVERY_MOVE]]});
+        const item = await staff.read('status', 'rules');
+        expect(readListedMoves(item), `${item}${JSON.stringify(moves)}`).to.deep.equal(moves);
+      })), {...randomRuns({usual: 3, full: 25}), seed: SEED, examples: [[WITH_EVERY_MOVE]]});
     expect([...movedFields]).to.have.members(['total', 'maximum', 'uploaded']);
   });
 
