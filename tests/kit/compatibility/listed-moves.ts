@@ -4,14 +4,12 @@
  * Read next: courses/cells.long.spec.ts; oracle/stored-cells.long.spec.ts.
  */
 
-/** A move is a text such as '28 -> 24'. A number that stays has none. */
+/** A move is a text such as '28 -> 24'. Only a scaled total is listed even if it stays. */
 export interface Moves {
   readonly total?: string;
   readonly maximum?: string;
   readonly uploaded?: string;
 }
-
-export type Numbers = Readonly<Record<keyof Moves, string>>;
 
 const STUDENT = /^ *- [^()\n]*\((\S+)\): (.*(?:\n {6,}[^ -].*)*)/gm;
 const MOVE = /(maximum |scaled total )?(\S+) -> ([\w.]+)/g;
@@ -24,10 +22,4 @@ export function readListedMoves(status: string): Readonly<Record<string, Moves>>
       .map(([, words = '', before, after]) => [FIELD_BY_WORDS[words], `${before} -> ${after}`]);
     return [id, Object.fromEntries(moves) as Moves];
   }));
-}
-
-export function findMoves(before: Numbers, after: Numbers): Moves {
-  return Object.fromEntries(Object.values(FIELD_BY_WORDS)
-    .filter(field => before[field] !== after[field])
-    .map(field => [field, `${before[field]} -> ${after[field]}`]));
 }

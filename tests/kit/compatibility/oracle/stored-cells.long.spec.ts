@@ -19,10 +19,12 @@ import {readGrades, readTotals} from '../../gradebook/trials/shown-cells';
 import {withCellStaff} from '../../gradebook/trials/trial-cells';
 import type {CellStaff} from '../../gradebook/trials/trial-cells';
 import {LAST_RELEASE} from '../fixtures';
-import {findMoves, readListedMoves} from '../listed-moves';
-import type {Moves, Numbers} from '../listed-moves';
+import {readListedMoves} from '../listed-moves';
+import type {Moves} from '../listed-moves';
 import {StoredCourse} from '../stored-course';
 import {useBothKits} from './released-kit';
+
+type Numbers = Readonly<Record<'total' | 'maximum', string>>;
 
 /** Ben is excused despite a mark, and the last three students have missed the lab. */
 const WITH_EVERY_MOVE: CellTerm = {setting: {platform: 'Moodle', freeDays: 0}, events: [
@@ -35,17 +37,15 @@ const WITH_EVERY_MOVE: CellTerm = {setting: {platform: 'Moodle', freeDays: 0}, e
   {type: 'list', list: 'hunt', present: [1]},
 ]};
 
-/** The release uploads the plain total. */
 function readStoredNumbers(course: string, id: string): Numbers {
-  const total = readTotals(course, id).total || 'none';
-  return {total, maximum: readGrades(course, id).maximum!, uploaded: total};
+  return {total: readTotals(course, id).total || 'none', maximum: readGrades(course, id).maximum!};
 }
 
 /**
  * Takes the announced moves back from the model's grade. The release counted a mark in the column
  * of an excused lab, and left out the column of a missed lab.
  */
-function undoAnnouncedMoves(model: CellModel, who: number): Pick<Numbers, 'total' | 'maximum'> {
+function undoAnnouncedMoves(model: CellModel, who: number): Numbers {
   const grade = model.grade(who);
   let {total, maximum} = grade;
   for (const column of ['review1', 'review2'] as const) {
@@ -66,10 +66,12 @@ function findAnnouncedMoves({model, files}: CellStaff): Readonly<Record<string, 
     const stored = readStoredNumbers(files.course, idOf(who));
     expect(stored, `the release's ${idOf(who)}`).to.include(undoAnnouncedMoves(model, who));
     const {total = 'none', maximum, uploaded = 'none'} = model.grade(who);
-    // The item does not repeat the total's move for a platform that gets the plain total.
-    const scaled = uploaded === total ? stored.uploaded : String(uploaded);
-    const moves =
-      findMoves(stored, {total: String(total), maximum: String(maximum), uploaded: scaled});
+    const moves = {
+      ...stored.total !== String(total) && {total: `${stored.total} -> ${total}`},
+      ...stored.maximum !== String(maximum) && {maximum: `${stored.maximum} -> ${maximum}`},
+      // The release uploaded the plain total.
+      ...uploaded !== total && {uploaded: `${stored.total} -> ${uploaded}`},
+    };
     return Object.keys(moves).length === 0 ? [] : [[idOf(who), moves]];
   }));
 }
