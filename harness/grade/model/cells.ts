@@ -4,6 +4,7 @@
  * Read next: gradebook/points/cell-states.ts, which decides their states; score-sheet.ts, which
  * adds them up.
  */
+import type {ColumnGrade} from './extras';
 
 /** A lab's number, the name of a column, 'quiz' or 'hunt'. */
 export type CellKey = number | string;
@@ -23,13 +24,19 @@ export interface GradeCell {
   readonly key: CellKey;
   /** A lab has none, because pages call it by its number. */
   readonly title?: string;
+  /** Only a lab's column has this. */
+  readonly lab?: number;
   readonly state: CellState;
   readonly pointsMost: number;
   /** True for an excused cell that would count by now. An excuse in advance does not have it. */
   readonly wouldCount?: true;
+  /** True for a missed exam whose 0 staff have confirmed. That 0 makes a total by itself. */
+  readonly isConfirmed?: true;
+  /** An excused column keeps its mark here, where no sum reads it. */
+  readonly ignoredMark?: ColumnGrade;
 }
 
-interface WithCells {
+export interface WithCells {
   readonly cells?: readonly GradeCell[];
 }
 
@@ -40,6 +47,16 @@ export function stateOf({cells}: WithCells, key: CellKey): CellState | undefined
 /** Lists the excused cells that are no labs. */
 export function listExcusedExtras({cells = []}: WithCells): readonly GradeCell[] {
   return cells.filter(({key, state}) => state === 'excused' && typeof key === 'string');
+}
+
+export function hasConfirmedZero({cells = []}: WithCells): boolean {
+  return cells.some(({isConfirmed}) => isConfirmed);
+}
+
+/** True if she owes no lab, so nobody expects a submission from her. */
+export function isExcusedFromEveryLab({cells = []}: WithCells): boolean {
+  const labs = cells.filter(({key}) => typeof key === 'number');
+  return labs.length > 0 && labs.every(({state}) => state === 'excused');
 }
 
 /** Lists the numbers of the labs that have one of these states. */

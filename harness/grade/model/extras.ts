@@ -7,6 +7,8 @@
  * gradebook/points/extra-results.ts.
  */
 import {counted} from '../../world/text-layout';
+import {stateOf} from './cells';
+import type {WithCells} from './cells';
 
 export type ExtraKind = 'quiz' | 'hunt';
 
@@ -83,7 +85,7 @@ export type GradedExtra = Pick<Extra, 'heading' | 'subject' | 'title' | 'whyNoth
 };
 
 /** The exam, the hunt, and the course's own columns. */
-export function gradedExtras(grade: ExtraGrades): readonly GradedExtra[] {
+export function gradedExtras(grade: ExtraGrades & WithCells): readonly GradedExtra[] {
   const extras = EXTRAS.flatMap(extra => {
     const part = grade[extra.kind];
     if (part === undefined) return [];
@@ -91,10 +93,13 @@ export function gradedExtras(grade: ExtraGrades): readonly GradedExtra[] {
     const result = answers === undefined ? `no ${extra.handedIn}` : extra.countInWords(answers);
     return [{...extra, ...part, result}];
   });
-  return [...extras, ...(grade.columns ?? []).map(({name, title, points, pointsMost, reason}) => ({
-    kind: name, heading: title, title: `${title} (by hand)`, subject: 'by hand', whyNothing: '',
-    points, pointsMost, answers: {right: points, questions: pointsMost}, result: reason,
-  }))];
+  return [...extras, ...(grade.columns ?? []).map(({name, title, points, pointsMost, reason}) => {
+    const subject = stateOf(grade, name) === 'missed' ? 'missed' : 'by hand';
+    return {
+      kind: name, heading: title, title: `${title} (${subject})`, subject, whyNothing: '',
+      points, pointsMost, answers: {right: points, questions: pointsMost}, result: reason,
+    };
+  })];
 }
 
 /** The course's own columns in which anybody has points. */

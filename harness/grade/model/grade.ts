@@ -11,6 +11,7 @@ import type {FailureCard} from '../../feedback/failure/failure-card';
 import type {Verdict} from '../../scenario/outcome';
 import {roundPoints} from '../../scenario/points';
 import type {StepGain} from '../../scenario/points';
+import {hasConfirmedZero} from './cells';
 import type {GradeCell} from './cells';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
@@ -419,7 +420,8 @@ export function settledPoints(grade: Grade, lab?: number): number | undefined {
   if (lab === undefined) {
     const hasAnswers =
       gradedExtras(grade).some(({answers}) => answers !== undefined) && refused === undefined;
-    const isByHand = (override ?? grade.adjustments ?? grade.columns) !== undefined;
+    const isByHand =
+      (override ?? grade.adjustments ?? grade.columns) !== undefined || hasConfirmedZero(grade);
     return labs.length + missed.length > 0 || isByHand || hasAnswers ? total : undefined;
   }
   const lines = labLines(grade, lab);

@@ -110,12 +110,14 @@ export function scaledMaximum({cells = [], pointsMost}: SheetSums): number {
  * Returns the total for a platform, whose column has one maximum for everybody. It makes up only
  * for excuses, because maxima also differ when somebody hands in early or has an extension.
  *
- * @returns 'excused' if she is excused from everything that counts so far.
+ * @returns 'excused' if she is excused from everything that counts so far, and has no points.
  */
 export function scaleTotal(grade: SheetSums): number | 'excused' {
   const {total, pointsMost, override} = grade;
   if (override !== undefined || !grade.cells?.some(({wouldCount}) => wouldCount)) return total;
-  return pointsMost === 0 ? 'excused' : roundPoints(total * scaledMaximum(grade) / pointsMost);
+  if (pointsMost > 0) return roundPoints(total * scaledMaximum(grade) / pointsMost);
+  // An adjustment in a lab that does not count yet gives points without a maximum.
+  return total > 0 ? total : 'excused';
 }
 
 /** True if a platform gets her points out of a higher maximum than her own. */

@@ -9,7 +9,7 @@ import {definedFields} from '../../host/json';
 import type {ClassGrades} from '../points/class-grades';
 import {HandIns} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
-import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
+import {changesIn, pairStudents, pointsByStudent, SCALED_TOTAL} from '../points/point-changes';
 import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
 import {explainStepPoints} from '../points/step-moves';
 import {isUnmatched, sendersInWords} from '../reports/senders';
@@ -55,8 +55,13 @@ export function movesSince(
 ): Moves {
   const pairs = joinRevealed(pairStudents(before, pointsByStudent(after)), after);
   const changes = pairs.flatMap(changesIn);
-  const named = changes.filter(({student, cell}) => scope?.(student, cell) === true);
-  const others = changes.filter(({student, cell}) => scope?.(student, cell) !== true);
+  const isInScope = ({student, cell}: PointChange): boolean => scope?.(student, cell) === true;
+  const namedStudents = new Set(changes.filter(isInScope).map(({student}) => student));
+  // A scaled total follows the cell that has moved it.
+  const isNamed = (change: PointChange): boolean =>
+    isInScope(change) || change.cell === SCALED_TOTAL && namedStudents.has(change.student);
+  const named = changes.filter(isNamed);
+  const others = changes.filter(change => !isNamed(change));
   const shown = named.filter(change => listsFirstGrades || change.before !== undefined);
   const moved = [...new Set(others.map(({student}) => student))];
   const listed = (title: string, some: readonly PointChange[]): readonly string[] =>

@@ -8,13 +8,16 @@
  * Read next: journal-lines.ts.
  */
 import type {Policy} from '../../grade/model/policy';
-import {withStoredRules} from './former-rules';
+import {RULES_VERSION, withStoredRules} from './former-rules';
 
-const FENCE = 14;
-/** A line of earlier rules keeps the fence that it had when it is stored again. */
-const FORMER_FENCE = 12;
-const FIRST_FENCED_RULES = 3;
-const FENCES: readonly (number | undefined)[] = [10, 11, FORMER_FENCE, FENCE];
+/**
+ * A line's own rules decide its fence, so it keeps that fence when it is stored again. The newest
+ * entry is first, and holds for all later rules too.
+ */
+const FENCE_SINCE_RULES = [{rules: 5, fence: 14}, {rules: 3, fence: 12}] as const;
+const STEP_POINTS_FENCE = 12;
+const FENCES: readonly (number | undefined)[] =
+  [10, 11, ...FENCE_SINCE_RULES.map(({fence}) => fence)];
 
 interface StoredLine {
   readonly kind: string;
@@ -25,12 +28,12 @@ interface StoredLine {
 }
 
 export function fenced(line: StoredLine): object {
-  const {kind, schema, policy, formerRules} = line;
+  const {kind, schema, policy, formerRules = RULES_VERSION} = line;
   if (kind !== 'run' || policy === undefined) return line;
   const run = withStoredRules({...line, policy});
-  if (formerRules === undefined) return {...run, schema: FENCE, fencedSchema: schema};
-  const needsFence = formerRules >= FIRST_FENCED_RULES || Boolean(policy.stepPoints?.length);
-  return needsFence ? {...run, schema: FORMER_FENCE, fencedSchema: schema} : run;
+  const fence = FENCE_SINCE_RULES.find(({rules}) => formerRules >= rules)?.fence ??
+    (policy.stepPoints?.length ? STEP_POINTS_FENCE : undefined);
+  return fence === undefined ? run : {...run, schema: fence, fencedSchema: schema};
 }
 
 export function unfenced<Line extends StoredLine>(stored: Line): Line {

@@ -21,6 +21,7 @@ export const TITLES = {
   tests: 'tests',
   rubric: 'rubric (do not edit)',
   problem: 'first problem',
+  excuses: 'excused from',
   dispute: 'to settle',
   key: 'key (do not edit)',
 } as const;

@@ -8,6 +8,7 @@
 import {stringify} from 'csv-stringify/sync';
 import {WrongUse} from '../../system/wrong-use';
 import {isTextCell} from '../journal/acts';
+import {listExcusedExtras} from '../../grade/model/cells';
 import {earnedPoints, roundPoints} from '../../grade/model/grade';
 import type {Grade} from '../../grade/model/grade';
 import {plainKey} from '../model/name-keys';
@@ -65,7 +66,8 @@ interface SheetRow {
 }
 
 const CONTEXT_COLUMNS: readonly ContextColumn[] = [
-  'kind', 'id', 'name', 'section', 'submission', 'madeBy', 'tests', 'rubric', 'problem', 'dispute',
+  'kind', 'id', 'name', 'section', 'submission', 'madeBy', 'tests', 'rubric', 'problem', 'excuses',
+  'dispute',
 ];
 
 /** @throws WrongUse */
@@ -151,6 +153,9 @@ function makeStudentRow(
 ): SheetRow {
   const {person, grade} = student;
   const {id, email, name, section} = person.student ?? {};
+  const excuses = listExcusedExtras(grade)
+    .filter(cell => grades.run.policy.columns?.[cell.key] && (cell.lab ?? lab) === lab)
+    .map(({title}) => oneLine(title!));
   return {
     subject: person,
     student,
@@ -164,6 +169,7 @@ function makeStudentRow(
       submission: nameSubmission(grades, student, lab),
       tests: earnedPoints(grade, lab),
       problem: describeFirstProblem(gradeForStaff(grade), lab, titleById),
+      excuses: excuses.length === 0 ? undefined : excuses.join(', '),
     },
   };
 }

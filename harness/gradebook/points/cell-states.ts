@@ -5,9 +5,13 @@
  * follows its lab. No state is stored, so an extension or an undo takes a 0 away again.
  * Read next: grade/model/cells.ts; settle.ts, which gives the cells their points.
  */
+import {definedFields} from '../../host/json';
 import type {CellKey, CellState, GradeCell} from '../../grade/model/cells';
 import {EXTRAS} from '../../grade/model/extras';
 import type {Policy} from '../../grade/model/policy';
+
+/** `course confirm` stores this kind for a student who has no line in the exam. */
+export const ABSENT_FROM_EXAM = 'absent from exam';
 
 /** A lab that the class has, as it stands for one student. */
 export interface ExpectedLab {
@@ -15,6 +19,8 @@ export interface ExpectedLab {
   readonly pointsMost: number;
   /** It is 'missed' if the journal also knows that she handed in nothing. */
   readonly deadline: 'none' | 'ahead' | 'passed' | 'missed';
+  /** True if the lab counts for the class by now. This stands in for a deadline of 'none'. */
+  readonly hasBegun?: boolean;
 }
 
 export interface CellFacts {
@@ -26,6 +32,8 @@ export interface CellFacts {
   readonly begunColumns: readonly string[];
   /** True for a sender whose other work is unknown. She lacks no exam. */
   readonly hasNoTerm: boolean;
+  /** True if staff have confirmed that she was absent from the exam. */
+  readonly isAbsent?: boolean;
 }
 
 export function decideCells(facts: CellFacts, policy: Policy): readonly GradeCell[] {
@@ -48,8 +56,8 @@ function decideLabs({labs, filled, excuses}: CellFacts): readonly GradeCell[] {
     if (!excuses.includes(own.lab)) {
       return {...cell, state: hasWork ? 'graded' : decideEmptyLab(own, {hasGrade})};
     }
-    const wouldCount = hasWork || decideEmptyLab(own, {hasGrade: worked.length > 0}) !== 'open';
-    return excuse(cell, {wouldCount});
+    const isOwedByNow = own.deadline === 'none' ? own.hasBegun === true : own.deadline !== 'ahead';
+    return excuse(cell, {wouldCount: hasWork || isOwedByNow});
   });
 }
 
@@ -63,7 +71,7 @@ function decideEmptyLab(
 
 /** An exam or a hunt has taken place once its list has a line. */
 function decideExtras(
-  {filled, excuses, hasNoTerm}: CellFacts, policy: Policy,
+  {filled, excuses, hasNoTerm, isAbsent}: CellFacts, policy: Policy,
 ): readonly GradeCell[] {
   return EXTRAS.flatMap(({kind: key, heading: title}): GradeCell | [] => {
     const list = policy[key];
@@ -73,7 +81,8 @@ function decideExtras(
     const wouldCount = (list.lines ?? []).length > 0 && (hasLine || !hasNoTerm);
     if (excuses.includes(key)) return excuse(cell, {wouldCount});
     if (!wouldCount) return {...cell, state: 'open'};
-    return {...cell, state: hasLine ? 'graded' : 'missed'};
+    if (hasLine) return {...cell, state: 'graded'};
+    return {...cell, state: 'missed', ...key === 'quiz' && isAbsent && {isConfirmed: true}};
   });
 }
 
@@ -81,7 +90,7 @@ function decideColumns(
   {filled, excuses, begunColumns}: CellFacts, labs: readonly GradeCell[], policy: Policy,
 ): readonly GradeCell[] {
   return Object.entries(policy.columns ?? {}).map(([key, {title = key, points, lab}]) => {
-    const cell = {key, title, pointsMost: points};
+    const cell = {key, title, ...definedFields({lab}), pointsMost: points};
     const hasMark = filled.includes(key);
     const hasBegun = begunColumns.includes(key);
     const ofLab = labs.find(own => own.key === lab);

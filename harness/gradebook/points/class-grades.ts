@@ -24,7 +24,8 @@ import {studentsAmong} from '../people/standings';
 import type {Standing} from '../people/standings';
 import {PersonalActs} from './time/personal-acts';
 import {PolicyNames} from './policy-names';
-import {isExcusedFrom} from './cell-states';
+import {ABSENT_FROM_EXAM, isExcusedFrom} from './cell-states';
+import {listConfirmed} from './confirmations';
 import {EarlierZeros} from './time/earlier-zeros';
 import {ExtraResults} from './extra-results';
 import {FailureTexts} from './failure-texts';
@@ -268,6 +269,10 @@ function classOf({runs, handIns, people, standings}: StoredClass): Class {
     reach, extras: new ExtraResults(policy, teams, people),
     acts: new PersonalActs(handIns.acts, people, reach, dated),
     begunColumns: findBegunColumns(standings, {entries, reach, run}),
+    gradedLabs: new Set(standings.flatMap(own => own.handIns)
+      .flatMap(({labs}) => labs.map(({lab}) => lab))),
+    absentFromExam:
+      new Set(listConfirmed(ABSENT_FROM_EXAM, handIns.acts, people).flatMap(own => own.people)),
     waiting: findWaiting(runs, handIns, people),
     fileTimes, earlierZeros: new EarlierZeros(handIns.acts, people, fileTimes),
     anonymousLabs: people.listed.size === 0 ? [] : findAnonymousLabs(people),

@@ -12,6 +12,7 @@ import {isAwaitingTime} from '../../grade/model/awaiting-time';
 import {gradedExtras} from '../../grade/model/extras';
 import {finalPoints, roundPoints, settledPoints, sumOf} from '../../grade/model/grade';
 import type {Grade, LabGrade} from '../../grade/model/grade';
+import {isScaled, scaleTotal} from '../../grade/model/score-sheet';
 import type {ClassGrades} from './class-grades';
 import {mayHaveSameName} from '../people/id-history';
 import {CERTAIN, StudentIndex} from '../people/student-index';
@@ -44,11 +45,13 @@ export interface StudentPair {
 
 export interface PointChange {
   readonly student: StudentPoints;
-  /** A key of `cells`, or 'total' if the cells do not explain the change of the total. */
+  /** A key of `cells`, SCALED_TOTAL, or 'total' if the cells do not explain that change. */
   readonly cell: string;
   readonly before: number | undefined;
   readonly after: number | undefined;
 }
+
+export const SCALED_TOTAL = 'scaled total';
 
 const PAIRING_WORDS =
   [['id', 'id'], ['account', 'email'], ['number', 'canvasId'], ['name', 'name']] as const;
@@ -67,10 +70,12 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
 
 function cellsIn(grade: Grade): ReadonlyMap<string, number> {
   const labs = new Set([...grade.labs, ...grade.adjustments ?? []].map(({lab}) => lab));
+  // A 0 for a missing line reaches no gradebook until the student has a total.
+  const extras = settledPoints(grade) === undefined ? [] : gradedExtras(grade);
   return new Map([
     ...[...labs].filter(lab => !isAwaitingTime(grade, lab))
       .map(lab => [`lab ${lab}`, settledPoints(grade, lab) ?? 0] as const),
-    ...gradedExtras(grade).map(({kind, points}) => [kind, points] as const),
+    ...extras.map(({kind, points}) => [kind, points] as const),
   ]);
 }
 
@@ -144,8 +149,24 @@ export function changesIn({before, after, strictLabs}: StudentPair): readonly Po
   const explained = changes.reduce((sum, one) => sum + (one.after ?? 0) - (one.before ?? 0), 0);
   const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
   const isWaiting = [before, after].some(side => side && isAwaitingTime(side.grade));
-  return rest === 0 || isWaiting ? changes
-    : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
+  if (isWaiting) return changes;
+  const ofTotal = {student, cell: 'total', before: before?.total, after: after?.total};
+  const scaled = findScaledMove({before: before?.grade, after: after?.grade});
+  return [
+    ...changes, ...rest === 0 ? [] : [ofTotal],
+    ...scaled === undefined ? [] : [{student, cell: SCALED_TOTAL, ...scaled}],
+  ];
+}
+
+/** Returns the totals for a platform, if they differ and an excuse scales one of them. */
+export function findScaledMove(pair: GradePair): Pick<PointChange, 'before' | 'after'> | undefined {
+  const grades = [pair.before, pair.after];
+  if (!grades.some(grade => grade !== undefined && isScaled(grade))) return undefined;
+  const [before, after] = grades.map(grade => {
+    const total = grade && finalPoints(grade) !== undefined ? scaleTotal(grade) : undefined;
+    return total === 'excused' ? undefined : total;
+  });
+  return before === after ? undefined : {before, after};
 }
 
 /** Returns her cells, with a 0 for each of these labs that she has missed. */

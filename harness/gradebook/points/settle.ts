@@ -16,10 +16,10 @@ import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import type {HandedIn} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
-import {labsInState, stateOf} from '../../grade/model/cells';
+import {labsInState} from '../../grade/model/cells';
 import type {GradeCell} from '../../grade/model/cells';
 import {EXTRAS} from '../../grade/model/extras';
-import type {ExtraGrades, ExtraKind} from '../../grade/model/extras';
+import type {ColumnGrade, ExtraGrades, ExtraKind} from '../../grade/model/extras';
 import type {LabFound} from '../../grade/model/found';
 import {roundPoints, sumOf} from '../../grade/model/grade';
 import type {Grade, LabGrade, OwnDueDate} from '../../grade/model/grade';
@@ -66,6 +66,8 @@ export interface Unsettled extends DueFor {
   readonly excusedExtras?: readonly string[];
   /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns?: readonly string[];
+  /** True if staff have confirmed that she was absent from the exam. */
+  readonly isAbsent?: boolean;
 }
 
 export type Settled = Pick<Grade,
@@ -166,18 +168,21 @@ function findCells(
   unsettled: Unsettled, excusedLabs: readonly number[], policy: Policy,
 ): readonly GradeCell[] {
   const {emptyLabs = [], excusedExtras = [], begunColumns = [], hasNoTerm = false} = unsettled;
-  const {answers = {}, adjustments = []} = unsettled;
+  const {answers = {}, adjustments = [], isAbsent = false} = unsettled;
   const worked = unsettled.labs.flatMap(([first]) => first?.found ?? [])
     .map(({lab, points}): ExpectedLab =>
       ({lab, pointsMost: worthOf(policy, {number: lab, points}), deadline: 'none'}));
-  return decideCells({
+  const cells = decideCells({
     labs: [...worked, ...emptyLabs].sort((a, b) => a.lab - b.lab),
     filled: [
       ...worked.map(({lab}) => lab), ...Object.keys(answers),
       ...adjustments.flatMap(({column}) => column ?? []),
     ],
-    excuses: [...excusedLabs, ...excusedExtras], begunColumns, hasNoTerm,
+    excuses: [...excusedLabs, ...excusedExtras], begunColumns, hasNoTerm, isAbsent,
   }, policy);
+  return cells.map(cell =>
+    (cell.state === 'excused' && adjustments.some(({column}) => column === cell.key)
+      ? {...cell, ignoredMark: settleColumn(adjustments, cell)} : cell));
 }
 
 type LabAdjustments = NonNullable<Grade['adjustments']>;
@@ -228,19 +233,22 @@ function settleAdjustments(
 function settleColumns(
   all: readonly Adjustment[], cells: readonly GradeCell[], policy: Policy,
 ): Pick<Grade, 'columns'> {
-  const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {
-    const state = stateOf({cells}, name);
-    if (state !== 'graded' && state !== 'missed') return [];
-    const own = all.filter(one => one.column === name);
-    return {
-      name, title: column.title ?? name, pointsMost: column.points,
-      ...definedFields({lab: column.lab}),
-      points: Math.max(0, roundPoints(sumOf(own, 'points'))),
-      reason: state === 'missed' ? `no submission for lab ${column.lab}`
-        : own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
-    };
-  });
+  const columns = cells
+    .filter(({key}) => typeof key === 'string' && Object.hasOwn(policy.columns ?? {}, key))
+    .filter(({state}) => state === 'graded' || state === 'missed')
+    .map(cell => settleColumn(all, cell));
   return columns.length === 0 ? {} : {columns};
+}
+
+function settleColumn(all: readonly Adjustment[], cell: GradeCell): ColumnGrade {
+  const {key, title, lab, state, pointsMost} = cell;
+  const own = all.filter(({column}) => column === key);
+  return {
+    name: String(key), title: title!, pointsMost, ...definedFields({lab}),
+    points: Math.max(0, roundPoints(sumOf(own, 'points'))),
+    reason: state === 'missed' ? `no submission for lab ${lab}`
+      : own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
+  };
 }
 
 function settleExtras(answersByKind: AnswersByKind, cells: readonly GradeCell[]): ExtraGrades {

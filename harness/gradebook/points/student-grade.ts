@@ -18,6 +18,7 @@ import type {FailureTexts} from './failure-texts';
 import {deadlineMs} from './time/missed-labs';
 import type {Waiting} from './time/missed-labs';
 import type {People} from '../people/people';
+import type {Person} from '../people/register';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './time/personal-acts';
 import {teamIn} from './reach';
@@ -55,6 +56,10 @@ export interface Class {
   readonly comments: StaffComments;
   /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns: readonly string[];
+  /** These labs have graded work, from any student of the class. */
+  readonly gradedLabs: ReadonlySet<number>;
+  /** Staff have confirmed that these students were absent from the exam. */
+  readonly absentFromExam: ReadonlySet<Person>;
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */
   readonly nowMs: number;
@@ -240,6 +245,18 @@ function judgeDeadline(standing: Standing, lab: number, of: Class): ExpectedLab[
   return 'ahead';
 }
 
+function expectLab(standing: Standing, own: ClassLab, dates: DueFor, of: Class): ExpectedLab {
+  const deadline = judgeDeadline(standing, own.lab, of);
+  return {...own, deadline, hasBegun: deadline === 'none' && hasBegun(own, dates, of)};
+}
+
+/** A lab with hidden names is in no student's total yet. A due date counts without a course too. */
+function hasBegun({lab}: ClassLab, dates: DueFor, of: Class): boolean {
+  const lastMs = deadlineMs(lab, dates, of.run.policy);
+  const isAhead = Number.isFinite(lastMs) && lastMs >= of.nowMs;
+  return of.gradedLabs.has(lab) && !of.anonymousLabs.includes(lab) && !isAhead;
+}
+
 /** True if no submission is hers, or may be hers. */
 function isLacking(standing: Standing, lab: number, of: Class): boolean {
   return standing.maybeAlso.length === 0 && !isHandedIn(standing, lab, of);
@@ -285,13 +302,13 @@ function settledFor(
   const emptyLabs = ofClass
     .filter(({lab}) => labs.every(([first]) => first?.found.lab !== lab))
     .filter(({lab}) => !hasNoTerm || isHandedIn(standing, lab, of))
-    .map(own => ({...own, deadline: judgeDeadline(standing, own.lab, of)}));
+    .map(own => expectLab(standing, own, dates, of));
   const {accounts: ofAllLabs, ...settled} = settleWithAccounts({
     ...dates, typeErrors, isCourse: of.isCourse, hasNoTerm, emptyLabs,
     begunColumns: of.begunColumns, excusedExtras: of.reach.excusedExtrasOf(standing.person),
     acceptsFileTimes: (lab, at) => of.fileTimes.covers(lab, at, () => hadZero(standing, lab, of)),
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
-    answers: extras.ofStudent(standing.person),
+    answers: extras.ofStudent(standing.person), isAbsent: of.absentFromExam.has(standing.person),
     adjustments: entries.adjustmentsFor(standing.person),
   }, policy, withdrawnByLab);
   const missing = labsInState(settled, 'missed', 'due', 'open');

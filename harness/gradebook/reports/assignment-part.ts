@@ -54,6 +54,7 @@ export function findOwnPart(
     assignedLabs, labs, accounts,
     late: cut(grade.late), ownDueDates: cut(grade.ownDueDates), refusals: cut(grade.refusals),
     adjustments: cut(grade.adjustments), comments: cut(grade.comments), columns: cut(grade.columns),
+    cells: cut(grade.cells).map(({wouldCount: _ofTotal, ...cell}) => cell),
     missed: cutNumbers(grade.missed), excused: cutNumbers(grade.excused),
     withdrawn: cutNumbers(grade.withdrawn), awaitingTime: cutNumbers(grade.awaitingTime),
     ...described?.grading === undefined ? NO_FILES : pickFileFacts(described.grading),

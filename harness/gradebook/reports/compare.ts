@@ -9,7 +9,7 @@ import {roundPoints} from '../../grade/model/grade';
 import type {Grade} from '../../grade/model/grade';
 import {waitsForSandbox} from '../../grade/model/sandbox-identity';
 import type {ClassGrades} from '../points/class-grades';
-import {pairGrades, reasonsForChange} from '../points/point-changes';
+import {findScaledMove, pairGrades, reasonsForChange, SCALED_TOTAL} from '../points/point-changes';
 import {OVERRIDE, joinLines, listChanges} from './formats/line-words';
 import {signed} from './remarks';
 
@@ -121,6 +121,10 @@ function settledChanges(old: Grade, fresh: Grade): readonly string[] {
   if (old.override?.points !== fresh.override?.points) {
     lines.push(fresh.override === undefined ? 'no longer set by hand'
       : `set to ${fresh.override.points} by hand: ${fresh.override.why}`);
+  }
+  const scaled = findScaledMove({before: old, after: fresh});
+  if (scaled !== undefined) {
+    lines.push(`${SCALED_TOTAL}: ${scaled.before ?? 'none'} -> ${scaled.after ?? 'none'}`);
   }
   return lines;
 }

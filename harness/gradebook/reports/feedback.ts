@@ -35,11 +35,15 @@ const NOT_JUDGED = 'this test could not judge your code; your instructor has bee
  */
 export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_END): Grade {
   const whole = revealed(grade, seen);
-  if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
+  if (!hasUnseenTests(whole, seen)) return whole;
   const labs = whole.labs.map(lab => scoreSeenTests(lab, seen));
   const late = whole.late.map(one => scoreSeenLateness(one, whole, seen));
   const {earned: points, total, pointsMost} = scoreSheet({...whole, labs, late});
   return {...whole, labs, late, points, pointsMost, total};
+}
+
+export function hasUnseenTests({labs}: Grade, seen: ReadonlySet<Visibility> = IN_THE_END): boolean {
+  return labs.some(({scenarios}) => scenarios.some(({visibility}) => !seen.has(visibility)));
 }
 
 /** Says what a student's feedback lacks. The words never depend on the unseen tests' verdicts. */

@@ -8,7 +8,7 @@
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
 import {isAwaitingTime} from '../../grade/model/awaiting-time';
-import {stateOf} from '../../grade/model/cells';
+import {isExcusedFromEveryLab, stateOf} from '../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../grade/model/extras';
 import type {ExtraKind} from '../../grade/model/extras';
 import {finalPoints, settledPoints} from '../../grade/model/grade';
@@ -109,6 +109,7 @@ function newsOf(grade: Grade): string | undefined {
   if (override !== undefined) return `by hand: ${override.why}`;
   if (handedInNothing === true) {
     if (grade.maybeAlso !== undefined) return 'an unmatched submission may be theirs';
+    if (isExcusedFromEveryLab(grade)) return undefined;
     if (isKnownToHaveNothing(grade)) return 'nothing was handed in';
     return grade.unwitnessed ? 'no submission, and no 0 yet' : 'no submission is graded yet';
   }

@@ -9,7 +9,7 @@ import {groupIntoProblems} from '../../feedback/report/problems';
 import {checksumOf} from '../../runner/submission/checksum';
 import {counted} from '../../world/text-layout';
 import {DATE_ORIGINS, NEVER_DUE} from '../model/due-day';
-import {listExcusedExtras} from '../../grade/model/cells';
+import {isExcusedFromEveryLab, listExcusedExtras} from '../../grade/model/cells';
 import {gradedExtras} from '../../grade/model/extras';
 import type {
   Capped, Grade, LabAdjustment, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
@@ -125,10 +125,10 @@ export function remarksOn(grade: Grade): readonly string[] {
   ];
 }
 
-/** A 0 for missing work is a grade, and so are points from the staff. */
+/** A missed lab and an excuse have remarks of their own. */
 function remarksOnNoWork(grade: Grade): readonly string[] {
-  if (isKnownToHaveNothing(grade)) return ['Nothing was handed in.'];
-  return grade.missed === undefined ? ['No submission is graded yet.'] : [];
+  if (grade.missed !== undefined || isExcusedFromEveryLab(grade)) return [];
+  return [isKnownToHaveNothing(grade) ? 'Nothing was handed in.' : 'No submission is graded yet.'];
 }
 
 function remarksOnMissed({missed = [], adjustments = []}: Grade): readonly string[] {

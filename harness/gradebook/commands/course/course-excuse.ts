@@ -16,6 +16,7 @@ import {EXTRAS} from '../../../grade/model/extras';
 import {worthOf} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
 import {givesPoints, notesOnExcusedMarks} from '../../marking/excused-marks';
+import {oneLine} from '../../model/plain-text';
 import type {FoundStudent} from '../../people/find-student';
 import {isExcusedFrom} from '../../points/cell-states';
 import type {ClassGrades} from '../../points/class-grades';
@@ -70,7 +71,8 @@ export function excuseFromLabs(course: CourseFolder, {student, labs}: ExcuseRequ
     record: id => change.record({...act, id}),
     finish: () => {
       const grades = change.record();
-      for (const note of notesOnMarks(excused, grades)) change.say(note);
+      const notes = [...notesOnCovered(excused, grades), ...notesOnMarks(excused, grades)];
+      for (const note of notes) change.say(note);
       change.finish(grades, `${actInWords(act)}.`, ({label}) => labels.has(label));
     },
   });
@@ -83,21 +85,62 @@ function notesOnMarks(excused: readonly Excuse[], grades: ClassGrades): readonly
   return notesOnExcusedMarks(grades, marks.filter(givesPoints));
 }
 
-/** Lists the labs first. A column's name beats a lab's, as in `course adjust`. @throws WrongUse */
+/** The column's own excuse is still recorded, because it outlasts an undo of the lab's. */
+function notesOnCovered(excused: readonly Excuse[], grades: ClassGrades): readonly string[] {
+  const {people, reach, run: {policy}} = grades;
+  return excused.flatMap(({who, label, key}) => {
+    const {lab, title = String(key)} = policy.columns?.[key] ?? {};
+    if (lab === undefined) return [];
+    if (!people.find(who).some(person => reach.excusesOf(person).includes(lab))) return [];
+    return `The excuse from lab ${lab} already covers ${oneLine(title)}: ${label}`;
+  });
+}
+
+/** Lists the labs first. @throws WrongUse */
 function listCells(text: string, policy: Policy): readonly CellKey[] {
   const words = text.split(',').map(word => word.trim());
-  const kinds = EXTRAS.map(({kind}) => kind);
-  const uncounted = kinds.find(kind => words.includes(kind) && policy[kind] === undefined);
-  if (uncounted !== undefined) throw new WrongUse(`course.json has no points for the ${uncounted}`);
-  const known = [...Object.keys(policy.columns ?? {}), ...kinds.filter(kind => policy[kind])];
-  const extras = known.filter(name => words.includes(name));
-  const labs = words.filter(word => !extras.includes(word));
-  try {
-    return [...labs.length === 0 ? [] : listCountingLabs(labs.join(), policy), ...extras];
-  } catch (error) {
-    if (!(error instanceof UnknownLab) || known.length === 0) throw error;
-    throw new WrongUse(`"${labs.join()}" is neither a lab nor one of: ${known.join(', ')}`);
+  const titlesByName = listExtraTitles(policy);
+  const names = words.map(word => findExtra(word, titlesByName));
+  const labs = words.filter((_word, position) => names[position] === undefined);
+  const extras = [...titlesByName.keys()].filter(name => names.includes(name));
+  return [...labs.length === 0 ? [] : listCountingLabs(labs.join(), policy), ...extras];
+}
+
+/** Has the words that the kit prints for each column, and for the exam and the hunt. */
+function listExtraTitles(policy: Policy): ReadonlyMap<string, readonly string[]> {
+  const columns = Object.entries(policy.columns ?? {})
+    .map(([name, {title = name}]) => [name, [name, title]] as const);
+  const lists = EXTRAS.filter(({kind}) => policy[kind] !== undefined).map(({kind, heading}) =>
+    [kind, [kind, heading, ...kind === 'quiz' ? ['exam'] : []]] as const);
+  return new Map<string, readonly string[]>([...columns, ...lists]);
+}
+
+/**
+ * A column's name beats a lab's, as in `course adjust`. A lab's name beats a title.
+ *
+ * @returns undefined for a word that names labs.
+ * @throws WrongUse
+ */
+function findExtra(
+  word: string, titlesByName: ReadonlyMap<string, readonly string[]>,
+): string | undefined {
+  if (titlesByName.has(word)) return word;
+  if (EXTRAS.some(({kind}) => kind === word)) {
+    throw new WrongUse(`course.json has no points for the ${word}`);
   }
+  try {
+    for (const name of labNamesIn(word)) wholeLab(name, 'lab');
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof UnknownLab) || titlesByName.size === 0) throw error;
+  }
+  const known = [...titlesByName.keys()];
+  const found = known.filter(name =>
+    titlesByName.get(name)!.some(title => title.toLowerCase() === word.toLowerCase()));
+  if (found.length === 1) return found[0];
+  throw new WrongUse(found.length === 0
+    ? `"${word}" is neither a lab nor one of: ${known.join(', ')}`
+    : `"${word}" may mean ${found.join(' or ')}, so name one of those`);
 }
 
 /** A range may include labs that the course leaves out. @throws WrongUse */

@@ -36,6 +36,7 @@ import {findClassItems, findOverriddenAdjustments} from './course-notes';
 import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from '../grade-options';
 import {findJoiners} from './joiners';
+import {findLostExcuses} from './lost-excuses';
 import {findMissingWork, findUngradedLabs} from './missing-work';
 import {findCommonItems} from './result-items';
 import {findRulesItems} from './rules-items';
@@ -51,7 +52,7 @@ export function courseItems(course: CourseFolder, grades: ClassGrades): readonly
     ...asRepeated([...findDamage(grades), ...findUnfinished(grades)]), ...findUnmerged(course),
     ...findRulesItems(grades), ...findMissingWork(grades),
     ...findReleaseItems(course, grades), ...findCommonItems(findings, grades),
-    ...findOutdatedItems(course, grades), ...findZoneItems(grades),
+    ...findOutdatedItems(course, grades), ...findZoneItems(grades), ...findLostExcuses(grades),
     ...joinedItem(notesOnOffsets(course.policy), {kind: 'settings', labs: ALL_LABS}),
     ...joinedItem(notes, {kind: 'class-list', labs: ALL_LABS}),
     ...joinedItem(teamNotes, {kind: 'teams-file', labs: listTeamLabs(course)}),

@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {canConfirm} from '../../points/confirmations';
+import {ABSENT_FROM_EXAM} from '../../points/cell-states';
 import type {ClassGrades} from '../../points/class-grades';
 import {hasCountedExtra} from '../../journal/last-policy';
 import {WrongUse} from '../../../system/wrong-use';
@@ -62,7 +63,7 @@ export function findExtraItems(grades: ClassGrades): readonly Item[] {
 function findAbsentFromExam(grades: ClassGrades): readonly Item[] {
   const subjects = grades.grades.filter(grade => stateOf(grade, 'quiz') === 'missed')
     .flatMap(grade => unlessConfirmed({submission: grade.submission, labs: []},
-      {kind: 'absent from exam', people: grades.peopleOf(grade), facts: []}, grades));
+      {kind: ABSENT_FROM_EXAM, people: grades.peopleOf(grade), facts: []}, grades));
   const remedy = canConfirm(grades)
     ? 'Add a line for each, or excuse them with: course excuse NAME quiz'
     : 'Add a line for each, with 0 right answers if the 0 is meant, and grade again';

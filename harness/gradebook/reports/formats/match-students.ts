@@ -10,8 +10,7 @@
 import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
 import {areSimilarIds, isRoundedId, SimilarIds} from '../../inputs/lists/saved-ids';
-import {listExcusedExtras, stateOf} from '../../../grade/model/cells';
-import type {GradeCell} from '../../../grade/model/cells';
+import {hasConfirmedZero, listExcusedExtras, stateOf} from '../../../grade/model/cells';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../../grade/model/extras';
 import {gradebookPoints, settledPoints} from '../../../grade/model/grade';
 import type {Grade, Student} from '../../../grade/model/grade';
@@ -100,7 +99,7 @@ export function matchStudents<One extends HandedIn>(
 function isIdle({grade}: Member): boolean {
   const {handedInNothing, adjustments, columns, override, quiz, hunt} = grade;
   const mark = columns?.find(({name}) => stateOf(grade, name) !== 'missed');
-  return handedInNothing === true &&
+  return handedInNothing === true && !hasConfirmedZero(grade) &&
     (adjustments ?? mark ?? override ?? quiz?.answers ?? hunt?.answers) === undefined;
 }
 
@@ -336,21 +335,16 @@ export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart
     ? scaledMaximum(grade) : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
 }
 
-/** Says what each excuse does to the total in this file. */
+/** Names the students whose total is scaled in this file. */
 export function tellScaled(
   grades: Iterable<Grade>, where: string, tell: (line: string) => void,
 ): void {
-  const uploaded = [...new Set(grades)]
-    .filter(grade => grade.override === undefined && surePoints(grade, {}) !== undefined);
-  const tellOf = (text: string, names: readonly string[]): void => {
-    if (names.length > 0) tell(`${where}: ${text}: ${listed(names)}`);
-  };
-  tellOf('the total is scaled to make up for an excuse', uploaded.filter(isScaled).map(grade =>
-    `${grade.submission} (${grade.total} of ${grade.pointsMost} becomes ${scaleTotal(grade)})`));
-  const isUnscaled = ({key, state, wouldCount}: GradeCell): boolean =>
-    typeof key === 'number' && state === 'excused' && !wouldCount;
-  tellOf('excused from a lab that is not overdue, so the total does not make up for it',
-    uploaded.filter(({cells}) => cells?.some(isUnscaled)).map(({submission}) => submission));
+  const names = [...new Set(grades)]
+    .filter(grade => isScaled(grade) && surePoints(grade, {}) !== undefined)
+    .map(grade =>
+      `${grade.submission} (${grade.total} of ${grade.pointsMost} becomes ${scaleTotal(grade)})`);
+  if (names.length === 0) return;
+  tell(`${where}: the total is scaled to make up for an excuse: ${listed(names)}`);
 }
 
 export function listed(names: readonly string[]): string {

@@ -7,6 +7,8 @@
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../../host/json';
+import {listExcusedExtras} from '../../../grade/model/cells';
+import type {ColumnGrade} from '../../../grade/model/extras';
 import {studentsOf} from '../../../grade/model/grade';
 import type {Grade, LabAdjustment, StaffComment} from '../../../grade/model/grade';
 import {describePassedOver} from '../../../grade/model/lab-account';
@@ -36,7 +38,8 @@ export function findSharedPart(group: GroupUpload): AssignmentPart {
   const students = members.flatMap(studentsOf);
   // A member without a grade has no marks to compare, so any mark may be personal.
   const adjustments = hasOutsider ? [] : shared(member => member.adjustments);
-  const columns = hasOutsider ? [] : shared(member => member.columns);
+  const columns = hasOutsider ? [] : shared(listMarks).filter(({name: column}) =>
+    members.some(member => member.columns?.some(own => own.name === column)));
   const comments = shared(listShownComments)
     .filter(({mistake}) => !hasOutsider || mistake !== undefined);
   return {
@@ -49,6 +52,12 @@ export function findSharedPart(group: GroupUpload): AssignmentPart {
     ...describeSharedFiles(members, labs),
     ...NO_SUMS,
   };
+}
+
+/** An excused member's mark does not count, but it still shows that the group shares the mark. */
+function listMarks(member: Grade): readonly ColumnGrade[] {
+  const ignored = listExcusedExtras(member).flatMap(({ignoredMark}) => ignoredMark ?? []);
+  return [...member.columns ?? [], ...ignored];
 }
 
 /** An excused member has no result. The page must not give that away, so it has the others'. */
@@ -70,6 +79,8 @@ export function listPersonalParts(
       ...labs.filter(({lab}) => shared.labs.every(own => own.lab !== lab))
         .map(({lab, checksum, points}) => ({lab, checksum, points})),
       ...excused.map(lab => ({lab})),
+      ...listExcusedExtras(member).flatMap(({key, lab}) =>
+        (lab === undefined || excused.includes(lab) ? [] : {lab, key})),
       // A refusal's reason is the kit's sentence, and no fact.
       ...SHAREABLE_LISTS.flatMap(list => subtract<OfLab>(member[list], shared[list])
         .map(entry => (list === 'refusals' ? {...entry, reason: undefined} : entry))),

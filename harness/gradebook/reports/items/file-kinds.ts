@@ -140,8 +140,9 @@ export const FILE_KINDS = {
     headline: 'the assignment has another maximum',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The kit does not scale points, so the assignment on the platform needs the ' +
-      'same maximum as here. An assignment in Moodle that uses a scale takes no points at all.',
+    explanation: 'The kit does not fit points to the platform\'s maximum, so the assignment ' +
+      'needs the same maximum as here. An assignment in Moodle that uses a scale takes no points ' +
+      'at all.',
     choices: [`On the platform, set the assignment to the kit's maximum. ${REFRESH}`],
     confirmIf: 'the two maximums should differ',
     example: 'Lab 1 is worth 8 points, and its assignment still has Moodle\'s default of 100. ' +

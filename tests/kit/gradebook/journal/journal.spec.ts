@@ -144,4 +144,10 @@ describe('a journal', () => {
     write([madeRun(['kim'])]);
     expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 14, fencedSchema: 2});
   });
+
+  it('keeps the fence of a run whose rules are no longer today\'s', () => {
+    const fenceOf = (formerRules: number) =>
+      (fenced({...madeRun(['kim']), formerRules}) as {schema: number}).schema;
+    expect([2, 3, 4, 5].map(fenceOf)).to.deep.equal([2, 12, 12, 14]);
+  });
 });

@@ -84,9 +84,9 @@ describe('the cells of any term', () => {
     await endTerm(staff);
   });
 
-  for (const platform of ['Canvas', 'Moodle'] as const) {
+  for (const [platform, undatedLabs] of [['Canvas', []], ['Moodle', [2]]] as const) {
     it(`are the model's in a term with every rule, on ${platform}`, () =>
-      runTerm({setting: {platform, freeDays: 1}, events: EVERY_RULE}));
+      runTerm({setting: {platform, freeDays: 1, undatedLabs}, events: EVERY_RULE}));
   }
 
   it('are the model\'s in every report', () => fc.assert(fc.property(drawCellTerms(CELLS), runTerm),

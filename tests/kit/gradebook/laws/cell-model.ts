@@ -71,7 +71,9 @@ export class CellModel {
   facts: readonly CellFact[] = [];
   day = -1;
 
-  constructor(private readonly freeDays: number) {}
+  constructor(
+    private readonly freeDays: number, private readonly undatedLabs: readonly Lab[] = [],
+  ) {}
 
   grade(who: number): ModelGrade {
     const begun = CELLS.filter(name => this.hasBegun(name));
@@ -103,6 +105,10 @@ export class CellModel {
     return [name, LAB_BY_COLUMN[name] ?? name].some(cell => this.find('excuse', who, cell));
   }
 
+  isUndated(lab: Lab): boolean {
+    return this.undatedLabs.includes(lab);
+  }
+
   /** Returns the newest such fact. */
   find<Type extends CellFact['type']>(
     type: Type, who: number, cell: CellName,
@@ -119,9 +125,15 @@ export class CellModel {
 
   /** An excused column also counts if staff would owe her a mark, because they will give none. */
   private wouldCount(who: number, name: CellName): boolean {
-    if (isInMaximum(this.withoutExcuse(who, name))) return true;
+    if (isLab(name)) return this.isOwed(who, name);
     const lab = LAB_BY_COLUMN[name];
-    return lab === undefined ? !isLab(name) : isInMaximum(this.labCell(who, lab));
+    return lab === undefined || this.isOwed(who, lab) || isInMaximum(this.withoutExcuse(who, name));
+  }
+
+  /** An excused lab without a due date counts once it has begun. */
+  private isOwed(who: number, lab: Lab): boolean {
+    if (this.isUndated(lab) && this.isExcused(who, lab)) return this.hasBegun(lab);
+    return isInMaximum(this.labCell(who, lab));
   }
 
   private withoutExcuse(who: number, name: CellName): ModelCell {
@@ -141,6 +153,11 @@ export class CellModel {
   private labCell(who: number, name: Lab): ModelCell {
     const work = this.find('work', who, name);
     if (work) return {name, state: 'graded', points: this.scoreWork(work)};
+    if (this.isUndated(name) && this.hasBegun(name)) {
+      const hasLab =
+        CELL_LABS.some(lab => this.find('work', who, lab) && !this.isExcused(who, lab));
+      return {name, state: hasLab ? 'open' : 'due'};
+    }
     const dueDay = this.dueDay(who, name);
     if (!this.hasBegun(name) || this.day < dueDay) return {name, state: 'open'};
     const hasZero = this.list('zero', who, name).some(({day}) => day >= dueDay);
@@ -163,6 +180,7 @@ export class CellModel {
   }
 
   private dueDay(who: number, lab: Lab): number {
+    if (this.isUndated(lab)) return Infinity;
     return this.find('extension', who, lab)?.day ?? DUE_DAY_BY_LAB[lab];
   }
 }

@@ -125,16 +125,17 @@ describe('a term', () => {
     const labs = allLabs().filter(({number}) => [1, 3, 5].includes(number))
       .map(lab => ({...lab, points: 10}));
     expect(gradeTable(standing.grades, labs).map(line => line.trimEnd())).to.deep.equal([
-      'submission  1 log /10  3 replication /10  5 election /10  total /30  safety broken',
-      'ada                 8                 10              10         28',
-      'ben                10                 10               5         25  lab 5          ' +
-        'S1 and S2 lead',
-      'eve                 7            excused              10         17',
-      'finn                6                  5               -         11                 ' +
-        'refused in lab 5: the archive is damaged',
-      'group-1             9                  9              10         28',
-      'zoe                 -                  -               -          -                 ' +
-        'nothing was handed in',
+      'submission  1 log /10  3 replication /10  5 election /10  total /30  scaled total  ' +
+        'safety broken',
+      'ada                 8                 10              10         28            28',
+      'ben                10                 10               5         25            25  ' +
+        'lab 5          S1 and S2 lead',
+      'eve                 7            excused              10         17          25.5',
+      'finn                6                  5               -         11            11  ' +
+        '               refused in lab 5: the archive is damaged',
+      'group-1             9                  9              10         28            28',
+      'zoe                 -                  -               -          -             -  ' +
+        '               nothing was handed in',
       '- was never graded, and adds no points',
     ]);
   });
@@ -153,19 +154,20 @@ describe('a term', () => {
       .map(row => [row['Student'], row['Raft (901)'], row['Election (902)']]);
     expect(canvas).to.deep.equal([
       ['Ada', '28', '10'], ['Ben', '25', '5'], ['Cleo', '28', '10'], ['Dan', '28', '10'],
-      ['Eve', '17', '10'], ['Finn', '11', 'old'],
+      ['Eve', '25.5', '10'], ['Finn', '11', 'old'],
     ]);
-    const excused = 'excused from a lab, so the total is out of fewer points: eve (20)';
+    const excused = 'the total is scaled to make up for an excuse: eve (17 of 20 becomes 25.5)';
     const isOther = /^feedback\.zip: | no submission for |"-" marks|: (fills in|replaces|has no)/;
     const leaves = 'canvas.csv: leaves marks on the platform that totals.csv does not have:';
     expect(told.filter(line => !isOther.test(line))).to.deep.equal([
       `${leaves} old in total of Zoe`, `canvas.csv: ${excused}`,
-      `${leaves} old in lab 5 of Finn; old in lab 5 of Zoe`, `moodle-worksheet.csv: ${excused}`,
+      `${leaves} old in lab 5 of Finn; old in lab 5 of Zoe`, `moodle.csv: ${excused}`,
+      `moodle-worksheet.csv: ${excused}`,
     ]);
     expect(rows('moodle-worksheet.csv').map(row => Number(row['Grade'])))
-      .to.deep.equal([28, 25, 28, 28, 17, 11]);
+      .to.deep.equal([28, 25, 28, 28, 25.5, 11]);
     expect(rows('moodle.csv').map(row => row['Total']))
-      .to.deep.equal(['28', '25', '17', '11', '28', '28']);
+      .to.deep.equal(['28', '25', '25.5', '11', '28', '28']);
     expect(rows('grades.csv').map(row => [row['student name'], row['total'], row['handed in']]))
       .to.deep.equal([
         ['Ada', '28', 'yes'], ['Ben', '25', 'yes'], ['Eve', '17', 'yes'], ['Finn', '11', 'yes'],

@@ -53,6 +53,14 @@ describe('the states of a student\'s cells', () => {
       .to.include({1: 'excused*', review: 'excused'});
   });
 
+  it('count an excused lab without a deadline once it has begun', () => {
+    const begin = (deadline: ExpectedLab['deadline'], hasBegun: boolean) =>
+      decide(deadline, {excuses: [1], labs: [{lab: 1, pointsMost: 8, deadline, hasBegun}]});
+    expect(begin('none', true)).to.include({1: 'excused*', review: 'excused*'});
+    expect(begin('none', false)).to.include({1: 'excused', review: 'excused'});
+    expect(begin('ahead', true)).to.include({1: 'excused'});
+  });
+
   it('count an excused column in which nobody has marked her', () => {
     expect(decide('passed', {excuses: [1, 'midterm']}))
       .to.include({review: 'excused*', midterm: 'excused*'});

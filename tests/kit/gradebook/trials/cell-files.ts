@@ -46,8 +46,11 @@ export class CellFiles {
   }
 
   writeSettings(): void {
-    const labs = CELL_LABS.map(lab =>
-      [lab, {points: WORTH_BY_CELL[lab], due: dateOn(DUE_DAY_BY_LAB[lab], 12)}]);
+    const labs = CELL_LABS.map(lab => {
+      const isUndated = this.setting.undatedLabs?.includes(lab);
+      const due = isUndated ? undefined : dateOn(DUE_DAY_BY_LAB[lab], 12);
+      return [lab, {points: WORTH_BY_CELL[lab], due}];
+    });
     const columns = COLUMNS.map(name =>
       [name, {points: WORTH_BY_CELL[name], lab: LAB_BY_COLUMN[name]}]);
     const titles = this.listCanvasCells().map(cell => [cell, titleInCanvas(cell)]);

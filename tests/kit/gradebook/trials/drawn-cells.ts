@@ -12,6 +12,8 @@ import type {CellName, Column, Lab, List} from '../laws/cell-model';
 export interface CellSetting {
   readonly platform: 'Canvas' | 'Moodle' | 'none' | 'Canvas without a total';
   readonly freeDays: number;
+  /** These labs have no due date. */
+  readonly undatedLabs?: readonly Lab[];
 }
 
 export type CellEvent =
@@ -67,6 +69,7 @@ export function drawCellTerms(excusable: readonly CellName[]): fc.Arbitrary<Cell
     platform:
       fc.constantFrom('Canvas', 'Moodle', 'Canvas', 'Moodle', 'none', 'Canvas without a total'),
     freeDays: fc.constantFrom(0, 0, 1, 3),
+    undatedLabs: fc.constantFrom<readonly Lab[]>([], [], [], [1], [2], [1, 2]),
   });
   const later = fc.array(drawEvent(excusable), {minLength: 10, maxLength: 20, size: 'max'});
   return fc.tuple(setting, fc.nat(3), drawDownload(fc.constant(1)), later).map(

@@ -31,7 +31,7 @@ export class CellStaff {
 
   constructor(public kit: KitProcess, readonly setting: CellSetting) {
     this.files = new CellFiles(makeScratchFolder('flotilla-cells-'), setting);
-    this.model = new CellModel(setting.freeDays);
+    this.model = new CellModel(setting.freeDays, setting.undatedLabs);
   }
 
   /** Staff work in the afternoon, so a deadline of the same day has passed. */
@@ -98,6 +98,7 @@ export class CellStaff {
   private async confirmZeros(): Promise<string | undefined> {
     const {model} = this;
     const zeros = STUDENTS.flatMap(who => CELL_LABS
+      .filter(lab => !model.isUndated(lab))
       .filter(lab => model.grade(who).cells.some(own => own.name === lab && own.state === 'due'))
       .map(cell => ({type: 'zero', who, cell, day: model.day} as const)));
     if (zeros.length === 0) return undefined;
@@ -116,7 +117,7 @@ export class CellStaff {
     return this.run('report');
   }
 
-  /** Staff skip a correction that would repeat what stands, or that has no work to adjust. */
+  /** Staff skip a correction that would repeat what stands, or that lacks work or a due date. */
   private correct(event: Extract<CellEvent, {who: number}>): Promise<string> | undefined {
     const {model} = this;
     const {type, who} = event;
@@ -136,7 +137,7 @@ export class CellStaff {
       return this.record({type, who, cell, points: 1}, 'adjust', '+1', reason);
     }
     const day = DUE_DAY_BY_LAB[cell] + event.days;
-    if (model.find(type, who, cell)?.day === day) return undefined;
+    if (model.isUndated(cell) || model.find(type, who, cell)?.day === day) return undefined;
     return this.record({type, who, cell, day}, 'extend', dateOn(day, 12).toISOString());
   }
 

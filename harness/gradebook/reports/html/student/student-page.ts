@@ -13,7 +13,7 @@ import type {Grade, LabGrade} from '../../../../grade/model/grade';
 import {waitsForSandbox} from '../../../../grade/model/sandbox-identity';
 import {listPartNotices} from '../../assignment-part';
 import type {AssignmentPart} from '../../assignment-part';
-import {describeUnseenTests, feedbackOf} from '../../feedback';
+import {describeUnseenTests, feedbackOf, hasUnseenTests} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';
 import {NOT_GRADED_YET, findWorstProblem} from '../../remarks';
@@ -75,10 +75,11 @@ export function staffPage(entry: Entry, setting: StaffSetting): string {
 
 export function feedbackPage(grade: Grade, setting: PageSetting): string {
   const seen = feedbackOf(grade);
+  const reader = {...STUDENT, studentName: nameOf(seen), lacksTests: hasUnseenTests(grade)};
   return framePage(seen, setting, {
     title: `Feedback: ${nameOf(seen)}`,
     notices: [...listNotices(seen, []), ...unseenNotice(grade, seen)],
-    tabs: gradeTabs(seen, {...STUDENT, studentName: nameOf(seen)}, setting),
+    tabs: gradeTabs(seen, reader, setting),
   });
 }
 

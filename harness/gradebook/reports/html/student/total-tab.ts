@@ -9,13 +9,12 @@ import {gradedExtras} from '../../../../grade/model/extras';
 import {settledPoints} from '../../../../grade/model/grade';
 import type {Grade} from '../../../../grade/model/grade';
 import {momentInWords} from '../../../model/lateness';
-import {
-  isChange, isScaled, scaledMaximum, scaleTotal, scoreSheet,
-} from '../../../../grade/model/score-sheet';
+import {isChange, isScaled, scaledMaximum, scoreSheet} from '../../../../grade/model/score-sheet';
 import type {ScoreLine} from '../../../../grade/model/score-sheet';
 import {describeScope, listCells} from '../../assignment-part';
 import type {AssignmentPart} from '../../assignment-part';
 import {joinLines, wordLine} from '../../formats/line-words';
+import {surePoints} from '../../formats/match-students';
 import {refusalSentences} from '../../lab-states';
 import {
   adjustmentsInWords, checksumLines, commentPoints, remarksOn, withoutRubric,
@@ -33,7 +32,7 @@ const TYPE_ERRORS_SHOWN = 100;
 const FILES_SHOWN = 500;
 
 export function totalTab(grade: Grade, reader: Reader): Content {
-  const remarks = [...listRemarks(grade), ...describeScaling(grade)]
+  const remarks = [...listRemarks(grade), ...describeScaling(grade, reader)]
     .map(line => html`<li>${brief(line, 600)}</li>`);
   return html`<div class="story"><p class="over">All labs</p>
 <h2><bdi translate="no">${reader.studentName}</bdi>: <span class="count">${
@@ -63,9 +62,14 @@ ${attemptsWithoutTab(seen)}${typeErrors(seen)}${seen.digest === '' ? NOTHING : g
 </div>`;
 }
 
-function describeScaling(grade: Grade): readonly string[] {
+/** The page gives the scaled total only if a gradebook gets that very number. */
+function describeScaling(grade: Grade, {lacksTests = false}: Reader): readonly string[] {
   if (!isScaled(grade) || settledPoints(grade) === undefined) return [];
-  const scaled = `${scaleTotal(grade)} of ${scaledMaximum(grade)}`;
+  const uploaded = lacksTests ? undefined : surePoints(grade, {});
+  if (uploaded === undefined) {
+    return ['In a gradebook, the whole total is scaled to make up for the excuse.'];
+  }
+  const scaled = `${uploaded} of ${scaledMaximum(grade)}`;
   return [`Scaled to make up for the excuse, the total is ${scaled}. A gradebook's column for ` +
     'the total gets this number.'];
 }

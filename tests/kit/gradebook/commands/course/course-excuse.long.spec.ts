@@ -15,10 +15,16 @@ import {
 } from '../../../../../harness/gradebook/commands/course/course-undo';
 import {openCourse} from '../../../../../harness/gradebook/course-folder/course';
 import {currentGrades} from '../../../../../harness/gradebook/course-folder/course-journal';
+import {findOwnPart} from '../../../../../harness/gradebook/reports/assignment-part';
+import {
+  findSharedPart, listPersonalParts,
+} from '../../../../../harness/gradebook/reports/formats/shared-feedback';
 import {listDoubts} from '../../../../../harness/gradebook/reports/items/withholding';
+import {remarksOn} from '../../../../../harness/gradebook/reports/remarks';
+import {foundLab} from '../../grading/made-grades';
 import {storeWithFormerRules} from '../../trials/former-rules';
 import {dueOn, printedBy, tickOnEachLook, TrialCourse} from '../../trials/trial-course';
-import {TrialSheet} from '../../trials/trial-sheet';
+import {findGradeOf, TrialSheet} from '../../trials/trial-sheet';
 
 const REVIEW = {review: {points: 5, title: 'Review', lab: 1}};
 const MIDTERM = {midterm: {points: 20}};
@@ -121,8 +127,118 @@ describe('the cells of a course', () => {
     await gradeLab1({labs, students});
     await excuse('s101', '2');
     trial.handIn('lab2/s100', 8);
-    expect(await trial.grade(2, 'lab2')).to.include('the total does not make up for it: s101');
+    await trial.grade(2, 'lab2');
     expect(['s100', 's101', 's102'].map(uploadedTotal)).to.deep.equal(['16', '8', '7']);
+  });
+
+  it('make up for a lab without a due date, whether or not she handed it in', async () => {
+    trial.edit({labs: {1: {points: 10}, 2: {points: 10}}});
+    for (const id of ['s100', 's101']) trial.handIn(`lab2/${id}`, 9, {version: id});
+    await trial.grade(2, 'lab2');
+    for (const id of ['s100', 's101']) await excuse(id, '1');
+    expect(uploadedTotal('s101')).to.equal('9');
+    trial.handIn('lab1/s100', 3);
+    expect(await trial.grade(1, 'lab1')).to.include('Ben Moog (s101)  scaled total: 9 -> 18');
+    expect(['s100', 's101'].map(uploadedTotal)).to.deep.equal(['18', '18']);
+  });
+
+  it('give no scaled total on a page that lacks hidden tests', async () => {
+    trial.reports = ['csv', 'html'];
+    trial.judge = (_text, labs) => ({labs: labs.map(lab => foundLab(lab, 6)).map(found => ({
+      ...found, scenarios: found.scenarios.map(test => ({...test, isHidden: test.name === 'lost'})),
+    }))});
+    await gradeLab1({columns: MIDTERM, visibility: {hidden: 'hidden'}});
+    await adjust('s100', 'midterm', '10');
+    await excuse('s101', 'midterm');
+    expect(uploadedTotal('s101')).to.equal('18');
+    expect(trial.read('results/feedback/s101.html'))
+      .to.include('the whole total is scaled').and.not.include('gets this number');
+    expect(trial.read('results/report/submissions/s101.html')).to.include('is 18 of 30');
+  });
+
+  it('list a scaled total that moves, and hold it back while others lack a mark', async () => {
+    await gradeLab1({columns: MIDTERM});
+    await excuse('s101', 'midterm');
+    const printed = await adjust('s100', 'midterm', '10');
+    expect(printed).to.include('Also moved:\n  Ben Moog (s101)  scaled total: 8 -> 24');
+    expect(printed).to.include('can still change a grade').and.not.include('Upload ');
+    expect(listDoubts(itemsOf('unmarked'))).to.have.length(1);
+    expect(await excuse('s102', 'midterm')).to.include('Cleo Ash (s102)  scaled total: 8 -> 24');
+    expect(await undo()).to.include('Cleo Ash (s102)  scaled total: 24 -> 8');
+    expect(await adjust('s101', '1', '+1')).to.include('24 -> 27').and.include('Nobody else');
+  });
+
+  it('ask about an excuse from a column that is gone', async () => {
+    await gradeLab1({columns: MIDTERM});
+    await excuse('s103', 'midterm');
+    trial.edit({columns: {exam1: MIDTERM.midterm}});
+    expect(await report()).to.include('s103 (excused from "midterm")').and.not.include('Upload ');
+    const codes = listDoubts(itemsOf('settings')).flatMap(({about}) => about.map(one => one.code!));
+    expect(codes).to.have.length(1);
+    await printedBy(() => confirmItems(trial.open(), codes));
+    expect(itemsOf('settings')).to.deep.equal([]);
+  });
+
+  it('count a confirmed 0 in the exam, even if she has nothing else', async () => {
+    await gradeLab1({quiz: {points: 10}});
+    await excuse('s101', '1');
+    trial.write('course/exam/points.csv', 'id,right,questions\ns100,3,4\n');
+    expect(await report()).to.include('(s102)  quiz: none -> 0').and.not.include('(s101)  quiz');
+    expect(uploadedTotal('s101')).to.not.equal('0');
+    const {code} = itemsOf('exam-list')[0]!.about.find(({submission}) => submission === 's101')!;
+    expect(await printedBy(() => confirmItems(trial.open(), [code!])))
+      .to.include('(s101)  quiz: none -> 0');
+    expect([sumsOf('s101'), uploadedTotal('s101')]).to.deep.equal(['0 of 10', '0']);
+  });
+
+  it('upload points without a maximum, and no excuse in their place', async () => {
+    await gradeLab1({});
+    await excuse('s102', '1');
+    await adjust('s102', '2', '+4');
+    expect(uploadedTotal('s102')).to.equal('4');
+  });
+
+  it('show a column\'s excuse in the lab\'s own page and in its sheet', async () => {
+    trial.edit({columns: REVIEW});
+    trial.handIn('lab1/otters', 8);
+    const roster = trial.write('pairs.csv', 'submission,id\notters,s100\notters,s101\n');
+    await trial.grade(1, 'lab1', {roster});
+    for (const id of ['s100', 's101']) await adjust(id, 'review', '4');
+    const findPair = () => {
+      const grades = currentGrades(trial.open());
+      const members = ['s100', 's101'].map(id => findGradeOf(grades, id))
+        .map(grade => findOwnPart(grade, [1], grades.standingOf(grade).handIns));
+      return {name: 'otters', members, labs: [1], commonLabs: [1], hasOutsider: false, files: []};
+    };
+    const listPersonal = () => listPersonalParts(findPair()).map(({member}) => member.student?.id);
+    await excuse('s101', 'review');
+    expect(remarksOn(findPair().members[1]!)).to.include('Excused, and not counted: Review.');
+    expect(findSharedPart(findPair()).columns).to.have.length(1);
+    expect(listPersonal()).to.deep.equal(['s101']);
+    const sheet = await TrialSheet.write(trial);
+    expect(sheet.rows.filter(row => row['excused from'] === 'Review').map(row => row['id']))
+      .to.deep.equal(['s101']);
+    await sheet.set('s100', {'Review (of 5)': '5'}).give();
+    expect(findSharedPart(findPair()).columns).to.deep.equal([]);
+  });
+
+  it('take a title or "exam" in any case, and say what an excuse already covers', async () => {
+    const essay = {points: 5, title: 'Long essay'};
+    await gradeLab1({columns: {...REVIEW, ...MIDTERM, essay}, quiz: {points: 10}});
+    expect(await excuse('s100', 'Midterm,EXAM,long Essay')).to.include('midterm, essay, quiz.');
+    expect(await excuse('s101', '1')).to.not.include('already covers');
+    expect(await excuse('s101', 'review')).to.include('lab 1 already covers Review: Ben Moog');
+  });
+
+  it('blame no excused student, and call no automatic 0 a mark', async () => {
+    trial.reports = ['csv', 'html'];
+    await gradeLab1({columns: REVIEW});
+    await adjust('s100', 'review', '4');
+    expect(trial.read('results/feedback/s100.html')).to.include('by hand');
+    expect(trial.read('results/feedback/s104.html')).to.not.include('by hand');
+    await excuse('s104', '1');
+    expect(await report()).to.not.include('nothing was handed in');
+    expect(trial.read('results/feedback/s104.html')).to.not.include('Nothing was handed in');
   });
 
   it('ask about each student who has no line in the exam', async () => {
@@ -176,6 +292,9 @@ describe('the cells of a course', () => {
     const excusing = (labs: string) => () => excuseFromLabs(trial.open(), {student: 's100', labs});
     expect(excusing('quiz')).to.throw('course.json has no points for the quiz');
     expect(excusing('midtrem')).to.throw(/"midtrem".*midterm/);
+    expect(excusing('1,was,ill')).to.throw('"was" is neither');
+    trial.edit({columns: {oral: {points: 5, title: 'Exam'}}, quiz: {points: 5}});
+    expect(excusing('exam')).to.throw('"exam" may mean oral or quiz');
   });
 
   it('name each stored student whom their rules move, even without reports', async () => {
