@@ -4,9 +4,10 @@
  * The tests run in a process of their own, fresh for every implementation; the implementation is
  * served from another process, by questions and answers that this one carries. Correct and broken
  * implementations come in an order drawn from a seed that the tests do not know.
- * Promises: the tests learn nothing of an implementation but what it does. One bit a test comes
- * back, and texts only from correct ones. Tests must do the same where they got the same answers
- * (steadiness.ts), so that a guess is worth nothing. A process that dies gets a second try.
+ * Promises: the tests learn nothing of an implementation but what it does. A run on a broken one
+ * tells which tests passed, and no text but the titles that a run on a correct one has too. Tests
+ * must do the same where they got the same answers (steadiness.ts), so that a guess is worth
+ * nothing. A process that dies gets a second try.
  * Read next: ../guests/student-tests/served/membrane.ts, how live objects are seen through a pipe.
  */
 import type {BoxInput, BoxSpec, Effect, Fault, Host, ModuleSource} from '../host/box';
@@ -111,7 +112,7 @@ class Series {
     } finally {
       await this.serving.close();
     }
-    if (!this.steadiness.isBroken) return runs;
+    if (!this.steadiness.isBroken) return withoutTextsOfBroken(runs, this.asked.among);
     return new Map([...runs.keys()].map(file => [file, stoppedBy(unsteady())]));
   }
 
@@ -124,11 +125,9 @@ class Series {
       this.isGuarded = true;
       run = await this.tryOn(implementation);
     }
-    if (hasDied(run)) {
-      this.deaths++;
-      run = stoppedBy(withoutAnswer(run));
-    }
-    return implementation.isCorrect ? run : bitsOf(run);
+    if (!hasDied(run)) return run;
+    this.deaths++;
+    return stoppedBy(withoutAnswer(run));
   }
 
   private async tryOn(
@@ -255,10 +254,23 @@ function stoppedBy(stopped: LabFailure): StudentTestsRun {
   return {passed: [], failed: [], stopped};
 }
 
-/** What a run on a broken implementation may tell: how many, and no text. */
-function bitsOf({passed, failed, stopped}: StudentTestsRun): StudentTestsRun {
+/** This needs all runs, because a broken implementation may come before every correct one. */
+function withoutTextsOfBroken(runs: Runs, among: readonly Implementation[]): Runs {
+  const correct = new Set(among.filter(({isCorrect}) => isCorrect).map(({source}) => source.file));
+  const titles = new Set([...runs].filter(([file]) => correct.has(file))
+    .flatMap(([, {passed, failed}]) => [...passed, ...failed.map(({title}) => title)]));
+  return new Map([...runs]
+    .map(([file, run]) => [file, correct.has(file) ? run : bitsOf(run, titles)]));
+}
+
+/** A title that is not among the known ones becomes empty, which no test's own title is. */
+function bitsOf(
+  {passed, failed, stopped}: StudentTestsRun, knownTitles: ReadonlySet<string>,
+): StudentTestsRun {
+  const told = (title: string): string => knownTitles.has(title) ? title : '';
   return {
-    passed: passed.map(() => ''), failed: failed.map(() => ({title: '', said: '', frames: []})),
+    passed: passed.map(told),
+    failed: failed.map(({title}) => ({title: told(title), said: '', frames: []})),
     ...stopped === undefined ? {} : {stopped: new LabFailure({
       kind: 'contract', rule: 'tests-finish-on-a-broken-log', claim: 'Your tests did not finish.',
     })},

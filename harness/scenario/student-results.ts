@@ -2,7 +2,7 @@
  * What a box says its tests came to, taken for what it is: the word of code that nobody trusts.
  *
  * Promises: results of another shape, and more than any test file has, are refused; texts are cut
- * and hold no control characters.
+ * and hold no control characters. No title is empty.
  * Read next: student-tests.ts.
  */
 import type {Thrown, ThrownFrame} from '../guests/scripted/script';
@@ -32,7 +32,7 @@ export function resultsIn(text: string): readonly StudentTestResult[] {
 function resultOf(value: unknown): StudentTestResult {
   const {title, passed, error, isNested} = fieldsOf(value);
   if (typeof passed !== 'boolean') throw new BadResults('a test that neither passed nor failed');
-  const named = textOf(title, TITLE_CHARACTERS);
+  const named = textOf(title, TITLE_CHARACTERS) || '(no title)';
   const result = {title: named, passed, ...isNested === true && {isNested}};
   return error === undefined ? result : {...result, error: thrown(error)};
 }

@@ -149,7 +149,8 @@ describe('students\' tests that cheat', function () {
     const [correct, broken] = await graded(USELESS['fail always']!, few);
 
     expect(correct?.failed[0]?.said).to.equal('AssertionError: expected 1 to equal 2');
-    expect(broken?.failed).to.deep.equal([{title: '', said: '', frames: []}]);
+    expect(broken?.failed)
+      .to.deep.equal([{title: correct?.failed[0]?.title, said: '', frames: []}]);
   });
 
   it('meet logs in an order that the seed draws', async () => {
