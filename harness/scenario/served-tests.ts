@@ -20,7 +20,9 @@ import {World} from '../world/world';
 import {FaultWatch, NotWrittenFault} from './errors/fault-watch';
 import {Steadiness} from './reruns/steadiness';
 import type {Recording} from './reruns/steadiness';
-import {BOX, TESTS_SEED, expectTests, importsOfTests, moduleOf, runIn} from './student-tests';
+import {
+  BOX, TESTS_SEED, expectTests, importsOfTests, moduleOf, notWritten, runIn,
+} from './student-tests';
 import type {Implementation, StudentTestsOptions, StudentTestsRun} from './student-tests';
 import {PROGRAMS} from './subject';
 import type {Subject} from './subject';
@@ -49,7 +51,9 @@ const TRIES = 2;
  */
 const UNGUARDED_MS = 2_000;
 
-type Runs = ReadonlyMap<string, StudentTestsRun>;
+/** Tests may reach a `todo`, or all be skipped, on a single broken implementation. */
+type Ending = StudentTestsRun | 'not written';
+type Runs = ReadonlyMap<string, Ending>;
 
 /** For one submission. What the tests came to on all implementations is found once, and kept. */
 export class ServedTests {
@@ -73,6 +77,7 @@ export class ServedTests {
       });
     }
     const run = (await runs).get(options.implementation.file);
+    if (run === 'not written') throw notWritten(options, tests);
     if (run !== undefined) return run;
     throw new Error(`${options.implementation.file} is not among the others`);
   }
@@ -101,19 +106,33 @@ class Series {
   }
 
   async play(): Promise<Runs> {
-    const runs = new Map<string, StudentTestsRun>();
-    const order = new Chance(this.options.orderSeed, 'order of implementations')
-      .shuffle(this.asked.among);
+    const runs = new Map<string, Ending>();
+    const waiting = [
+      ...new Chance(this.options.orderSeed, 'order of implementations').shuffle(this.asked.among),
+    ];
     try {
-      for (const implementation of order) {
-        const run = this.deaths < DEATHS_MOST ? await this.runOn(implementation) : diesAgain();
-        runs.set(implementation.source.file, run);
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+        const ending = await this.endingOn(next);
+        runs.set(next.source.file, ending);
+        // Such tests are mostly unwritten on a correct one too, and that ends the series.
+        if (ending === 'not written') waiting.sort(correctFirst);
       }
     } finally {
       await this.serving.close();
     }
     if (!this.steadiness.isBroken) return withoutTextsOfBroken(runs, this.asked.among);
     return new Map([...runs.keys()].map(file => [file, stoppedBy(unsteady())]));
+  }
+
+  /** @throws NotWrittenFault if the tests are unwritten on a correct implementation. */
+  private async endingOn(implementation: Implementation): Promise<Ending> {
+    if (this.deaths >= DEATHS_MOST) return diesAgain();
+    try {
+      return await this.runOn(implementation);
+    } catch (error) {
+      if (error instanceof NotWrittenFault && !implementation.isCorrect) return 'not written';
+      throw error;
+    }
   }
 
   private async runOn(implementation: Implementation): Promise<StudentTestsRun> {
@@ -250,6 +269,10 @@ function hasDied({stopped}: StudentTestsRun): boolean {
   return DEATHS.has(stopped?.parts.cause);
 }
 
+function correctFirst(one: Implementation, other: Implementation): number {
+  return Number(other.isCorrect) - Number(one.isCorrect);
+}
+
 function stoppedBy(stopped: LabFailure): StudentTestsRun {
   return {passed: [], failed: [], stopped};
 }
@@ -257,10 +280,13 @@ function stoppedBy(stopped: LabFailure): StudentTestsRun {
 /** This needs all runs, because a broken implementation may come before every correct one. */
 function withoutTextsOfBroken(runs: Runs, among: readonly Implementation[]): Runs {
   const correct = new Set(among.filter(({isCorrect}) => isCorrect).map(({source}) => source.file));
-  const titles = new Set([...runs].filter(([file]) => correct.has(file))
-    .flatMap(([, {passed, failed}]) => [...passed, ...failed.map(({title}) => title)]));
-  return new Map([...runs]
-    .map(([file, run]) => [file, correct.has(file) ? run : bitsOf(run, titles)]));
+  const titles = new Set([...correct].flatMap(file => titlesOf(runs.get(file)!)));
+  return new Map([...runs].map(([file, run]) =>
+    [file, correct.has(file) || run === 'not written' ? run : bitsOf(run, titles)]));
+}
+
+function titlesOf(run: Ending): readonly string[] {
+  return run === 'not written' ? [] : [...run.passed, ...run.failed.map(({title}) => title)];
 }
 
 /** A title that is not among the known ones becomes empty, which no test's own title is. */

@@ -204,6 +204,6 @@ function noResults({message}: BadResults): LabFailure {
   });
 }
 
-function notWritten({lab}: StudentTestsOptions, {shownAs}: ModuleSource): NotWrittenFault {
+export function notWritten({lab}: StudentTestsOptions, {shownAs}: ModuleSource): NotWrittenFault {
   return new NotWrittenFault({lab, functionName: 'describe', file: shownAs, line: null});
 }

@@ -93,9 +93,12 @@ export class Submission {
       },
     });
     const runs: StudentTestsRun[] = [];
-    for (const {source} of among) runs.push(await tests.run(asked(source, among)));
-    await host.close();
-    await watchdog?.stop();
+    try {
+      for (const {source} of among) runs.push(await tests.run(asked(source, among)));
+    } finally {
+      await host.close();
+      await watchdog?.stop();
+    }
     return runs;
   }
 
