@@ -9,7 +9,7 @@
  * that caused it. After a fault the box answers nothing more.
  * Read next: in-process-host.ts.
  */
-import {dataLength} from './box';
+import {FAULT_TEXT_MAX, dataLength} from './box';
 import type {BootInput, BoxSpec, Effect, Fault, Input, WireText, WrongCall} from './box';
 import {BoxClock} from './box-clock';
 import {definitionLine} from './loading/definition-line';
@@ -243,7 +243,7 @@ export class BoxRunner implements LoadingBox {
     if (this.dead) return;
     this.endPrinting();
     this.dead = true;
-    this.effects.push(fault);
+    this.effects.push({...fault, text: fault.text.slice(0, FAULT_TEXT_MAX)});
   }
 
   private give(input: Input): void {
@@ -347,7 +347,8 @@ export class BoxRunner implements LoadingBox {
   private watchedContextOf(input: BootInput, emit: (effect: Effect) => void): GuestContext {
     return {
       self: this.spec.id,
-      servers: input.servers,
+      // The program may sort its list. At home the world and all boxes would share the original.
+      servers: [...input.servers],
       settings: (this.spec.settings ?? JSON.parse(input.settings)) as {[key: string]: Json},
       disk: input.disk.map(record => JSON.parse(record) as Json),
       diskBytes: this.bytesOf(input.disk),
@@ -356,7 +357,11 @@ export class BoxRunner implements LoadingBox {
       now: () => this.clock.nowMs,
       watchDelays: listener => { this.clock.delayListener = listener; },
       random: () => this.random(),
-      send: (to, message) => emit({kind: 'send', to, message: toWire(message, 'message')}),
+      send: (to, message) => emit({
+        // Another process may send only a string here. No box has the name of any other value.
+        kind: 'send', to: typeof to === 'string' ? to : showArgument(to),
+        message: toWire(message, 'message'),
+      }),
       append: given => {
         const record = toWire(given, 'record');
         emit({kind: 'append', record});

@@ -130,6 +130,9 @@ export type FaultKind =
   /** One of the kit's own files cannot be read. Another process is not believed about that. */
   | 'kit';
 
+/** A box cuts the text of a fault to this length, and the host of a process takes no more. */
+export const FAULT_TEXT_MAX = 10_000;
+
 export interface Fault {
   readonly kind: 'fault';
   readonly fault: FaultKind;

@@ -5,7 +5,7 @@
  * where text belongs) gets past this file. Says nothing about whether the behaviour is right.
  * Read next: box.ts.
  */
-import {KitDamaged} from '../box';
+import {FAULT_TEXT_MAX, KitDamaged} from '../box';
 import type {Effect, Fault, FaultKind, WrongCall} from '../box';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
@@ -16,7 +16,7 @@ const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
 const TEXT_LIMIT = 16 * 1024 * 1024;
 /** A printed line, and what is told of a fault; a box cuts them long before. */
 const LINE_LIMIT = 4_000;
-const FAULT_LIMIT = 10_000;
+const FAULT_LIMIT = FAULT_TEXT_MAX;
 const FRAMES_LIMIT = 20;
 /** Of one input: what a box stops at, and what it says of stopping. */
 const EFFECTS_LIMIT = 20_100;

@@ -1,0 +1,53 @@
+/** A student's slip has the same result in this process as in the grader's. */
+import {expect} from 'chai';
+import {LabFailure} from '../../../harness/world/lab-failure';
+import {StudentBoxes} from './student-boxes';
+import {Hosts} from './three-hosts';
+
+const SLIPS = `
+  export const rotate = ({servers}) => { servers.push(servers.shift()); return servers; };
+  export const listServers = ({servers}) => servers;
+  export const sendTo = (context, to) => context.send(to, 'hello');
+  export const breakContract = () => {
+    const culprit = {module: '#solution/student', function: 'breakContract'};
+    throw Object.assign(new Error('sent ' + 'x'.repeat(20_000)), {name: 'ContractError', culprit});
+  };
+`;
+
+async function failureOf(call: Promise<unknown>): Promise<LabFailure['parts']> {
+  const error = await call.catch((thrown: unknown) => thrown);
+  expect(error).to.be.instanceOf(LabFailure);
+  return (error as LabFailure).parts;
+}
+
+describe('a running box', () => {
+  const hosts = new Hosts();
+  after(() => hosts.close());
+
+  for (const host of [hosts.inProcess, hosts.process]) {
+    describe(`in the host ${host.name}`, () => {
+      const boxes = () => new StudentBoxes({host, id: 'slips', text: SLIPS, servers: 3});
+
+      it('has a list of the servers that no other box or life shares', async () => {
+        const world = boxes();
+        expect(await world.call('S1', 'rotate')).to.deep.equal(['S2', 'S3', 'S1']);
+        await world.restart('S1');
+
+        expect(await world.call('S1', 'listServers')).to.deep.equal(['S1', 'S2', 'S3']);
+        expect(await world.call('S2', 'listServers')).to.deep.equal(['S1', 'S2', 'S3']);
+      });
+
+      it('breaks a rule, and keeps its process, if a receiver is not a string', async () => {
+        for (const values of [[], [2], [['S2']]]) {
+          const {rule} = await failureOf(boxes().call('S1', 'sendTo', ...values));
+          expect(rule).to.equal('sends-to-known-servers');
+        }
+      });
+
+      it('breaks a rule, and keeps its process, if the fault quotes a large value', async () => {
+        expect(await failureOf(boxes().call('S1', 'breakContract')))
+          .to.include({rule: 'keeps-the-contract', cause: 'fault'});
+      });
+    });
+  }
+});
