@@ -23,6 +23,9 @@ export interface Difference {
 
 /** Inputs of one chunk. */
 const CHUNK = 200;
+/** A chunk's effects have at most this many characters, because a process's answer is limited. */
+const CHUNK_CHARACTERS = 1_000_000;
+const SHORT_LINE = 30;
 const SHOWN = {characters: 76, before: 30} as const;
 
 /** Gives the host each life's inputs again, in this order. */
@@ -31,8 +34,8 @@ export async function firstDifference(
 ): Promise<Difference | undefined> {
   for (const life of lives) {
     const box = host.newBox();
-    for (let first = 0; first < life.inputs.length; first += CHUNK) {
-      const difference = await feed(life, {first, box, host});
+    for (const chunk of chunksOf(life)) {
+      const difference = await feed(life, chunk, {box, host});
       if (difference === undefined) continue;
       host.drop(box);
       return difference;
@@ -42,15 +45,52 @@ export async function firstDifference(
   return undefined;
 }
 
+/** These are positions among the inputs of a life. */
+interface Chunk {
+  readonly first: number;
+  readonly end: number;
+}
+
+/** An input with more effects than fit into a chunk gets one of its own. */
+function* chunksOf({effects}: BoxRecord): Generator<Chunk> {
+  let first = 0;
+  let characters = 0;
+  for (const [position, ofInput] of effects.entries()) {
+    const added = ofInput.reduce((sum, effect) => sum + lengthOf(effect), 0);
+    if (position - first === CHUNK || position > first && characters + added > CHUNK_CHARACTERS) {
+      yield {first, end: position};
+      first = position;
+      characters = 0;
+    }
+    characters += added;
+  }
+  if (first < effects.length) yield {first, end: effects.length};
+}
+
+/** Measures the texts that can be long. The rest of an effect counts as a short line. */
+function lengthOf(effect: Effect): number {
+  switch (effect.kind) {
+    case 'log': return SHORT_LINE + effect.line.length;
+    case 'send': return SHORT_LINE + effect.message.length;
+    case 'append': return SHORT_LINE + effect.record.length;
+    case 'rewrite': return effect.records.reduce((sum, {length}) => sum + length, SHORT_LINE);
+    case 'apply': return SHORT_LINE + effect.command.length;
+    case 'restore': return SHORT_LINE + effect.snapshot.length;
+    case 'result': return SHORT_LINE + effect.value.length;
+    case 'changed': return SHORT_LINE + effect.fields.length + (effect.log?.length ?? 0);
+    default: return SHORT_LINE;
+  }
+}
+
 async function feed(
-  {spec, inputs, effects}: BoxRecord,
-  {first, box, host}: {readonly first: number; readonly box: number; readonly host: Host},
+  {spec, inputs, effects}: BoxRecord, {first, end}: Chunk,
+  {box, host}: {readonly box: number; readonly host: Host},
 ): Promise<Difference | undefined> {
-  const chunk: BoxInput[] = inputs.slice(first, first + CHUNK)
+  const chunk: BoxInput[] = inputs.slice(first, end)
     .map((input, n) => (first + n === 0 ? {box, input, spec} : {box, input}));
   const differenceAt = (n: number): Omit<Difference, 'death'> =>
     ({box: spec.id, inputNumber: first + n + 1, input: inputs[first + n]!});
-  const expected = effects.slice(first, first + CHUNK);
+  const expected = effects.slice(first, end);
   let again: BatchEffects;
   try {
     again = await host.step(chunk, expected);
