@@ -1,0 +1,91 @@
+/**
+ * The only ways in which two places may differ on a public test. The manual explains each.
+ *
+ * Keep a new row narrow: it must not allow a pair of verdicts that any other fault could cause.
+ * Read next: docs/grading.md, "At home and in the grader", which links to the same places.
+ */
+import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
+import type {Place, Result, Results} from './comparison';
+import {findUnit} from './submission';
+import type {Submission} from './submission';
+
+/** One test in one place. */
+export interface Side {
+  readonly place: Place;
+  /** Undefined if the place has not reported the test. */
+  readonly result: Result | undefined;
+  /** The results of all the submission's tests in this place. */
+  readonly results: Results;
+}
+
+export interface Difference {
+  readonly submission: Submission;
+  readonly test: ScenarioDefinition;
+  /** A row describes this side. The law tries both sides of a pair here. */
+  readonly odd: Side;
+  readonly other: Side;
+}
+
+export interface MeantDifference {
+  readonly name: string;
+  /** A page and its anchor, from the kit's root. */
+  readonly manual: string;
+  /** Says whether the place cannot take this submission at all. */
+  readonly rulesOut?: (place: Place, submission: Submission) => boolean;
+  readonly allows?: (difference: Difference) => boolean;
+}
+
+function isGrader({place}: Side): boolean {
+  return place === 'sandbox' || place === 'deno';
+}
+
+export const MEANT_DIFFERENCES: readonly MeantDifference[] = [
+  {
+    name: 'recheck',
+    manual: 'docs/grading.md#the-grader-checks-its-verdicts',
+    allows: ({submission, odd, other}) => submission.shows === 'recheck' &&
+      isGrader(odd) && odd.result?.failsRecheck === true &&
+      !isGrader(other) && other.result?.verdict === 'passed',
+  },
+  {
+    name: 'stand-ins',
+    manual: 'docs/grading.md#one-broken-lab-costs-only-that-lab',
+    // The grader's run on the student's own files must still have the other place's verdict.
+    allows: ({submission, odd, other}) => submission.shows === 'stand-ins' &&
+      isGrader(odd) && odd.result?.verdict === 'passed' && odd.result.ownVerdict !== undefined &&
+      !isGrader(other) && other.result?.verdict === odd.result.ownVerdict,
+  },
+  {
+    name: 'skipped after a loop',
+    manual: 'HANDOUT.md#when-something-fails',
+    allows: ({odd}) => !isGrader(odd) && odd.result?.isAfterLoop === true &&
+      odd.results.values().some(({hasLooped}) => hasLooped === true),
+  },
+  {
+    name: 'direct tests',
+    manual: 'docs/writing-tests.md#direct-tests',
+    allows: ({test, odd}) =>
+      test.options.isUngraded === true && isGrader(odd) && odd.result === undefined,
+  },
+  {
+    name: 'tests that need Node.js',
+    manual: 'docs/site.md#limits',
+    allows: ({test, odd}) =>
+      test.options.needsNode === true && odd.place === 'site' && odd.result?.verdict === 'not run',
+  },
+  {
+    name: 'electives',
+    manual: 'docs/site.md#limits',
+    rulesOut: (place, {unit}) => place === 'site' && findUnit(unit).lab.elective !== undefined,
+  },
+  {
+    name: 'missing files',
+    manual: 'docs/grading.md#at-home-and-in-the-grader',
+    rulesOut: (place, {missingFile}) => place === 'site' && missingFile !== undefined,
+  },
+  {
+    name: 'other languages',
+    manual: 'docs/sandbox.md#other-languages',
+    rulesOut: (place, {changes}) => place === 'deno' && 'own-raft/raft.py' in changes,
+  },
+];
