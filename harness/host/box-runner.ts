@@ -16,8 +16,9 @@ import {definitionLine} from './loading/definition-line';
 import {environmentOf, seededRandom} from './globals/environment';
 import {cleanStacks, faultAt, faultOf, loopFault, studentFrames} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
-import {NotJson, showArgument, toWire} from './json';
+import {showArgument, toWire, whole} from './json';
 import type {Json} from './json';
+import {missingFile} from './loading/load-refusals';
 import type {LoadingBox, ModuleLoader} from './loading/module-loader';
 import {OLD_TICKERS_MAX} from './limits/old-tickers';
 import {byteLength} from './surroundings';
@@ -419,7 +420,8 @@ export class BoxRunner implements LoadingBox {
 
   private loadAgain(module?: string): object {
     const {spec} = this;
-    const program = module === undefined ? spec.program : spec.modules[module]!.file;
+    const program = module === undefined ? spec.program : spec.modules[module]?.file;
+    if (program === undefined) throw missingFile(module!, spec);
     return this.loader.load({...spec, program}, this);
   }
 
@@ -444,10 +446,4 @@ function unwatched({changed}: GuestContext): Partial<GuestContext> {
     changed: (fields, log) =>
       changed(fields, log && {...log, entries: log.entries.map(() => null)}),
   };
-}
-
-/** The same on every host: one of another process would not even take NaN. @throws NotJson */
-function whole(value: number, what: string): number {
-  if (Number.isInteger(value)) return value;
-  throw new NotJson(what, String(value));
 }

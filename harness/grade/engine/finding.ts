@@ -9,6 +9,7 @@
 import {LOST_MEMBER} from '../../host/loading/added-members';
 import {definedFields} from '../../host/json';
 import {describeDifference} from '../../host/same-again';
+import {MISSING_FILE} from '../../scenario/errors/fault-watch';
 import {RULE_TABLE} from '../../scenario/rules/table';
 import {cut, escapeControls} from '../../world/text-layout';
 import {failedToLoad} from '../../scenario/outcome';
@@ -93,6 +94,23 @@ export function postponedFinding(task: Task, loop: string): Finding {
   };
 }
 
+/**
+ * Stands for the run on stand-ins of a test whose part has none of its files.
+ * Such a test fails on its first seed, as it did on the student's own files.
+ */
+export function lackingFinding(own: Finding): Finding {
+  const {seedFailed} = own.told;
+  const told: Told = {
+    ...definedFields({seedFailed}), cause: 'fault', isOfLoading: true, rule: MISSING_FILE,
+    reason: failsWithStandIns(own.task.definition.section),
+  };
+  return {task: own.task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, told};
+}
+
+function failsWithStandIns(section: string): string {
+  return `failed, also with stand-ins for earlier labs (${section})`;
+}
+
 function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): Told {
   if (shown.notWritten !== undefined) {
     // The name of the function is the code's word, too.
@@ -113,7 +131,7 @@ function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): 
     }
     return {
       ...seed, cause, ...loading, ...RULE_TABLE.has(rule) && {rule},
-      reason: `failed, also with stand-ins for earlier labs (${section})`,
+      reason: failsWithStandIns(section),
     };
   }
   return {

@@ -28,10 +28,13 @@ export class FixFirstByLab {
     if (named !== undefined) this.byLab.set(named.lab, named.found);
   }
 
-  /** Lists the labs that have no function yet, and fail a public test even with stand-ins. */
+  /**
+   * Lists the labs that have no function yet, and fail a public test even with stand-ins.
+   * Code that does not load has no function to name.
+   */
   listUnexplained(labs: readonly LabFindings[]): readonly LabFindings[] {
-    return labs.filter(({lab, own, standIns = []}) =>
-      !this.byLab.has(lab) && standIns.some(finding => fails(finding) && !own.includes(finding)));
+    return labs.filter(({lab, own, standIns = []}) => !this.byLab.has(lab) && standIns.some(
+      finding => fails(finding) && finding.told.isOfLoading !== true && !own.includes(finding)));
   }
 }
 

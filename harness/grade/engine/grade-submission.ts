@@ -17,7 +17,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {definedFields} from '../../host/json';
 import {labsUsedBy} from '../../scenario/labs';
-import type {Lab} from '../../scenario/labs';
+import type {Lab, LabPart} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
 import {findPastedCode} from '../../handout/pasted/find-pasted';
@@ -31,7 +31,7 @@ import {describeSandboxChange} from '../model/sandbox-identity';
 import {FailedStart} from '../sandbox/failed-start';
 import type {Sandbox} from '../sandbox/sandbox';
 import {CompiledLabs} from './compiled-labs';
-import {postponedFinding} from './finding';
+import {lackingFinding, postponedFinding} from './finding';
 import type {Finding} from './finding';
 import {FixFirstByLab} from './fix-first-by-lab';
 import {KnownLoops} from './known-loops';
@@ -252,8 +252,8 @@ class Grading {
       const files = [...broken].filter(file => !kept.includes(file)).sort();
       if (repeatable.some(isToRepeat) && files.length > 0) {
         this.options.onStandIns?.(files, tasks);
-        const isBegun = this.runner.isBegun(lab);
-        const repeated = isBegun ? await this.runner.runWithStandIns(files, tasks) : [];
+        const repeated = this.foreseeStandInRun(lab, part, repeatable) ??
+          await this.runner.runWithStandIns(files, tasks);
         standIns = withNewer(standIns ?? own, repeated);
       }
       // A part that still fails gets a stand-in in the parts after it.
@@ -261,6 +261,18 @@ class Grading {
     }
     this.states.noteStandInRun({lab, own, ...definedFields({standIns})});
     this.reportProgress();
+  }
+
+  /** Returns undefined unless a part's files are all as given, or all missing. */
+  private foreseeStandInRun(
+    lab: Lab, part: LabPart | undefined, own: readonly Finding[],
+  ): readonly Finding[] | undefined {
+    if (this.runner.isBegun(lab)) return undefined;
+    const files = part?.files ?? lab.files.map(({file}) => file);
+    const missing = files.filter(file => this.compiledLabs.isMissing(file));
+    if (missing.length === 0) return [];
+    if (missing.length < files.length) return undefined;
+    return own.filter(({verdict}) => verdict === 'failed').map(lackingFinding);
   }
 
   /** Step 3 runs a postponed lab on the student's own labs, as far as that run could count. */

@@ -8,6 +8,7 @@ const SLIPS = `
   export const rotate = ({servers}) => { servers.push(servers.shift()); return servers; };
   export const listServers = ({servers}) => servers;
   export const sendTo = (context, to) => context.send(to, 'hello');
+  export const load = (context, module) => context.loadAgain(module);
   export const breakContract = () => {
     const culprit = {module: '#solution/student', function: 'breakContract'};
     throw Object.assign(new Error('sent ' + 'x'.repeat(20_000)), {name: 'ContractError', culprit});
@@ -42,6 +43,12 @@ describe('a running box', () => {
           const {rule} = await failureOf(boxes().call('S1', 'sendTo', ...values));
           expect(rule).to.equal('sends-to-known-servers');
         }
+      });
+
+      it('names a missing file that it is to load again', async () => {
+        const {rule, claim} = await failureOf(boxes().call('S1', 'load', '#solution/kv-server'));
+        expect(rule).to.equal('files-are-there');
+        expect(claim).to.include('skeleton/kv-server.ts');
       });
 
       it('breaks a rule, and keeps its process, if the fault quotes a large value', async () => {

@@ -126,13 +126,25 @@ describe('the grade of a submission', () => {
     const opened = countStages();
     const wrong = {file: 'log.ts', find: '', replace: 'export const mine = 1;\n'};
     const labs = bySize({usual: [1, 3], full: [1, 3, 7]});
-    const asked = {labs, only: sampleScenarios(labs), hiddenShare: 0.5};
+    // On the student's own files, this test stops at a missing file of lab 2.
+    const asked = {labs, only: [...sampleScenarios(labs), 'own-network'], hiddenShare: 0.5};
     const run = await gradeChanged(grader, {...asked, changes: [wrong, NOTES]});
     expect(opened.splice(0)).to.have.lengthOf.at.least(labs.length);
     expect(run.total).to.equal(0);
     const without = await gradeChanged(grader, {...asked, changes: [wrong]});
     expect(opened.splice(0)).to.have.lengthOf(1);
     expectSameLabs(without, run);
+  });
+
+  it('names the missing file of a lab whose other file is as it was given', async () => {
+    const given = fs.readFileSync(path.join(root, 'skeleton/terms.ts'), 'utf8');
+    const {labs: [lab]} = await gradeChanged(grader, {
+      changes: [{file: 'terms.ts', find: '', replace: given}], labs: [3],
+      only: ['empty', 'away', 'own-network'], skips: ['fix first'],
+    });
+
+    expect(lab?.scenarios.find(({name}) => name === 'own-network')?.reason)
+      .to.equal('Your submission lacks replication.ts.');
   });
 
   it('has no points for servers that talk behind the network\'s back', async () => {
