@@ -126,8 +126,9 @@ describe('the grade of a submission', () => {
     const opened = countStages();
     const wrong = {file: 'log.ts', find: '', replace: 'export const mine = 1;\n'};
     const labs = bySize({usual: [1, 3], full: [1, 3, 7]});
-    // On the student's own files, this test stops at a missing file of lab 2.
-    const asked = {labs, only: [...sampleScenarios(labs), 'own-network'], hiddenShare: 0.5};
+    // 'away' shows that lab 2 needs a stand-in. Without one, 'own-network' lacks a file of lab 2.
+    const only = [...sampleScenarios(labs), 'away', 'own-network'];
+    const asked = {labs, only, hiddenShare: 0.5};
     const run = await gradeChanged(grader, {...asked, changes: [wrong, NOTES]});
     expect(opened.splice(0)).to.have.lengthOf.at.least(labs.length);
     expect(run.total).to.equal(0);
