@@ -14,6 +14,7 @@ const PASSED: Result = {verdict: 'passed'};
 const FAILED: Result = {verdict: 'failed'};
 const LOOPED: Result = {verdict: 'failed', hasLooped: true};
 const SKIPPED: Result = {verdict: 'not run', isAfterLoop: true};
+const REFUSED: Result = {verdict: 'not run', isRefused: true};
 const UNCONFIRMED: Result = {verdict: 'failed', failsRecheck: true};
 const CURED: Result = {verdict: 'passed', ownVerdict: 'failed'};
 
@@ -57,6 +58,8 @@ describe('a comparison of places', () => {
     ['a skip without a loop', {home: [FAILED, SKIPPED], sandbox: [FAILED, FAILED]}],
     ['a skip in the grader', {home: [LOOPED, FAILED], sandbox: [LOOPED, SKIPPED]}],
     ['a skip that would hide a missing test', {home: [LOOPED, SKIPPED], sandbox: [FAILED]}],
+    ['a pass of a program that does not start at home',
+      {home: [REFUSED, REFUSED], sandbox: [FAILED, PASSED]}, 'a program does not start'],
     ['a portable test that the site has not run',
       {home: [PASSED, PASSED], site: [PASSED, {verdict: 'not run'}]}],
   ];
@@ -95,6 +98,6 @@ describe('the manual', () => {
       if (link === undefined) return LIST;
       return path.posix.join('docs', link.replace(/^#/, 'grading.md#'));
     });
-    expect(listed).to.have.members([...new Set(MEANT_DIFFERENCES.map(({manual}) => manual))]);
+    expect(new Set(listed)).to.deep.equal(new Set(MEANT_DIFFERENCES.map(({manual}) => manual)));
   });
 });

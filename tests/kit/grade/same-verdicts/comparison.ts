@@ -18,6 +18,8 @@ export interface Result {
   readonly failsRecheck?: boolean;
   readonly hasLooped?: boolean;
   readonly isAfterLoop?: boolean;
+  /** True if the command has refused to run any test. */
+  readonly isRefused?: boolean;
 }
 
 /** The keys are the names of tests. */

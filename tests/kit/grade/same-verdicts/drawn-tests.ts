@@ -44,8 +44,9 @@ const SLIPS: Texts = {
     'it.only(\'is empty\', () => { expect(logOf().lastIndex).to.equal(1); });',
   'never calls done': 'it(\'waits\', done => { expectTerms(logOf()); });',
   'has a test that loops': `it('fills the log', () => {
-    const log = logOf();
-    while (log.lastIndex < 3) log.termAt(0);
+    const terms = [1];
+    while (terms.length < 3) terms[0] = 2;
+    expectTerms(logOf(...terms), ...terms);
   });`,
   'throws while its file loads': `${FALLING};`,
   'lacks a closing brace': 'it(\'is unfinished\', () => {',

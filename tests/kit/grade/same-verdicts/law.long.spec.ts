@@ -62,8 +62,8 @@ describe('public tests have the same verdicts in every place', () => {
     const {pairCount, meant, unmeant} = comparison;
 
     expect(unmeant.length, unmeant.join('\n')).to.equal(0);
-    expect(pairCount, 'compared verdicts').to.be.above(0);
-    if (submission.shows !== undefined) expect(meant).to.include(submission.shows);
+    if (submission.shows === undefined) expect(pairCount, 'compared verdicts').to.be.above(0);
+    else expect(meant).to.include(submission.shows);
     const isNoticed = [...resultsByPlace.values()]
       .some(results => results.values().some(({verdict}) => /failed|not written/.test(verdict)));
     expect(isNoticed, 'a test notices the flaw').to.equal(submission.isHarmless !== true);

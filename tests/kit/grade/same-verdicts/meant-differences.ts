@@ -62,6 +62,12 @@ export const MEANT_DIFFERENCES: readonly MeantDifference[] = [
       odd.results.values().some(({hasLooped}) => hasLooped === true),
   },
   {
+    name: 'a program does not start',
+    manual: 'docs/grading.md#at-home-and-in-the-grader',
+    allows: ({submission, odd, other}) => submission.shows === 'a program does not start' &&
+      odd.result?.isRefused === true && other.result?.verdict === 'failed',
+  },
+  {
     name: 'direct tests',
     manual: 'docs/writing-tests.md#direct-tests',
     allows: ({test, odd}) =>

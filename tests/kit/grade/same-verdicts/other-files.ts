@@ -74,8 +74,10 @@ function editPython(find: string, replacement: string): string {
 export const PROGRAMS: readonly Submission[] = [
   inPython('votes twice', editPython(' and durable.voted_for in (None, candidate)', '')),
   inPython('misspells a field', editPython('vote["voteGranted"]', 'vote["granted"]')),
-  inPython('lacks a colon',
-    editPython('def become_candidate(self):', 'def become_candidate(self)')),
+  {
+    ...inPython('lacks a colon', editPython('def on_timer(self):', 'def on_timer(self)')),
+    shows: 'a program does not start',
+  },
   inPython('is still the starter', readStarter('raft.py')),
   inPython('uses real randomness',
     editPython('self.environment.random.randrange', '__import__("random").randrange')),

@@ -133,13 +133,18 @@ export class Places {
   }
 }
 
-function runAtHome(folder: string, {unit, grep}: Submission): Results {
+function runAtHome(folder: string, submission: Submission): Results {
+  const {unit, grep} = submission;
   const {status, stdout, stderr} = spawnSync(process.execPath, [
     '--require', path.join(__dirname, 'fixtures/verdicts-only.js'),
     program, 'test', unit, '--subject', folder,
     '--reporter', path.join(__dirname, 'fixtures/home-reporter.js'),
     ...grep === undefined ? [] : ['--grep', grep],
   ], {encoding: 'utf8'});
+  if (status === 2) {
+    const refused = {verdict: 'not run', isRefused: true, reason: stderr.trim()} as const;
+    return new Map(listTests(submission).map(({name}) => [name, refused]));
+  }
   expect(status, stderr).to.be.oneOf([0, 1]);
   expect(stdout, stderr).to.match(/^\{/);
   return new Map(Object.entries(JSON.parse(stdout) as Record<string, Result>));
