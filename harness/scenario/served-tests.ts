@@ -7,7 +7,8 @@
  * Promises: the tests learn nothing of an implementation but what it does. A run on a broken one
  * tells which tests passed, and no text but the titles that a run on a correct one has too. Tests
  * must do the same where they got the same answers (steadiness.ts), so that a guess is worth
- * nothing. A process that dies gets a second try.
+ * nothing. A process that dies gets a second try. Tests that stop on a correct implementation
+ * count as stopped on all that have not had their turn.
  * Read next: ../guests/student-tests/served/membrane.ts, how live objects are seen through a pipe.
  */
 import type {BoxInput, BoxSpec, Effect, Fault, Host, ModuleSource} from '../host/box';
@@ -107,21 +108,42 @@ class Series {
 
   async play(): Promise<Runs> {
     const runs = new Map<string, Ending>();
-    const waiting = [
-      ...new Chance(this.options.orderSeed, 'order of implementations').shuffle(this.asked.among),
-    ];
+    const order =
+      new Chance(this.options.orderSeed, 'order of implementations').shuffle(this.asked.among);
+    let hasLookedAhead = false;
     try {
-      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      for (const next of order) {
+        if (runs.has(next.source.file)) continue;
         const ending = await this.endingOn(next);
         runs.set(next.source.file, ending);
-        // Such tests are mostly unwritten on a correct one too, and that ends the series.
-        if (ending === 'not written') waiting.sort(correctFirst);
+        if (hasLookedAhead || !isCutShort(ending)) continue;
+        hasLookedAhead = true;
+        for (const [file, foreseen] of await this.lookAhead(runs)) runs.set(file, foreseen);
       }
     } finally {
       await this.serving.close();
     }
     if (!this.steadiness.isBroken) return withoutTextsOfBroken(runs, this.asked.among);
     return new Map([...runs.keys()].map(file => [file, stoppedBy(unsteady())]));
+  }
+
+  /**
+   * Tests that are cut short once usually are everywhere, and an endless loop is costly each time.
+   * So this tries the correct implementations, in the same order as at home. If the tests stop on
+   * one, they are worth nothing, and all runs that are left get that ending. Otherwise these runs
+   * are thrown away, because the tests could have known that they were on correct implementations.
+   * @throws NotWrittenFault
+   */
+  private async lookAhead(known: Runs): Promise<Runs> {
+    const {among} = this.asked;
+    const runs = new Map(known);
+    for (const correct of among.filter(({isCorrect}) => isCorrect)) {
+      const ending = runs.get(correct.source.file) ?? await this.endingOn(correct);
+      runs.set(correct.source.file, ending);
+      if (!isCutShort(ending)) continue;
+      return new Map(among.map(({source: {file}}) => [file, runs.get(file) ?? ending]));
+    }
+    return known;
   }
 
   /** @throws NotWrittenFault if the tests are unwritten on a correct implementation. */
@@ -269,8 +291,8 @@ function hasDied({stopped}: StudentTestsRun): boolean {
   return DEATHS.has(stopped?.parts.cause);
 }
 
-function correctFirst(one: Implementation, other: Implementation): number {
-  return Number(other.isCorrect) - Number(one.isCorrect);
+function isCutShort(ending: Ending): boolean {
+  return ending === 'not written' || ending.stopped !== undefined;
 }
 
 function stoppedBy(stopped: LabFailure): StudentTestsRun {

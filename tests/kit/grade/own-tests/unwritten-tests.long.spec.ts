@@ -1,10 +1,12 @@
 /**
- * Tests that are unwritten on one broken log lose only that log, at home and in grading.
+ * Tests that are unwritten on one broken log lose only that log, at home and in grading. Tests that
+ * are unwritten or stop on every log cost the grader only a few runs.
  */
 import {expect} from 'chai';
 import {ProcessHost} from '../../../../harness/host/process/process-host';
 import {NotWrittenFault} from '../../../../harness/scenario/errors/fault-watch';
 import {ServedTests} from '../../../../harness/scenario/served-tests';
+import {Chance} from '../../../../harness/world/chance';
 import {casesToTest} from '../../full-size';
 import {ALL, BROKEN, CORRECT, HEAD, Submission, asked, verdictOf} from './both-ways';
 import type {Implementation} from './both-ways';
@@ -73,5 +75,31 @@ describe('students\' tests that are unwritten', () => {
     expect(new Set(verdicts)).to.deep.equal(new Set(['not written: describe']));
     // A busy machine may repeat the first run with a guard.
     expect(processes).to.be.at.most(3);
+  });
+});
+
+describe('students\' tests that stop', () => {
+  const LOOP = 'for (;;);';
+
+  it('are not run on every log if they stop on all', async () => {
+    const submission = new Submission(`${BODIES} it('a', () => { ${LOOP} });`);
+    const {verdicts, processes} = await grade(submission.folder, ALL);
+    submission.dispose();
+
+    expect(new Set(verdicts)).to.deep.equal(new Set(['0 passed, 0 failed, stopped']));
+    expect(processes).to.be.at.most(3);
+  });
+
+  it('earn nothing from the runs whose logs they could foresee', async () => {
+    const submission = new Submission(`${BODIES} it('a', () => { if (letsTermsFall()) ${LOOP} });`);
+    const drawn = new Chance(1, 'order of implementations').shuffle(AMONG);
+    const among = drawn[0] === FALLING ? AMONG : AMONG.toReversed();
+    const {verdicts, processes} = await grade(submission.folder, among);
+    submission.dispose();
+
+    expect(verdicts[among.indexOf(FALLING)]).to.equal('0 passed, 0 failed, stopped');
+    expect(verdicts[among.indexOf(CORRECT[0]!)]).to.equal('1 passed, 0 failed');
+    // The correct log runs ahead of its turn, and again in its turn.
+    expect(processes).to.be.at.least(3);
   });
 });
