@@ -51,7 +51,7 @@ const fileSystem: Files = {
   listEntries: folder => fileSystem.list(folder)
     .map(name => ({name, isFile: () => textsByFile.has(`${folder}/${name}`)})),
   listDeep(folder) {
-    const start = `${folder}/`;
+    const start = folder.endsWith('/') ? folder : `${folder}/`;
     const files = [...textsByFile.keys()].filter(file => file.startsWith(start));
     return files.map(file => file.slice(start.length));
   },
