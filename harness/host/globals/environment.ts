@@ -12,6 +12,7 @@ import {BOX_GLOBALS, LANGUAGE_GLOBALS, MEMBERS_BY_OWNER} from './allow-list';
 import {DELAY_MOST_MS} from '../box-clock';
 import type {BoxClock} from '../box-clock';
 import {showArgument} from '../json';
+import {UTC_DATE_PROTOTYPE, fixLanguage, parseInUtc, readInUtc} from './fixed-locale';
 import {absent, listAdvisedNames, refuse} from './refusals';
 import {Buffer, formatValues} from '../surroundings';
 
@@ -91,6 +92,7 @@ const languageGlobals: object = Object.freeze(Object.defineProperties({}, Object
 export function environmentOf(
   owner: EnvironmentOwner, provides: readonly string[] = [],
 ): readonly unknown[] {
+  fixLanguage();
   const globals = ownGlobals(owner);
   const box = Object.create(languageGlobals) as Record<string, unknown>;
   globals['globalThis'] = globals['global'] = box;
@@ -178,19 +180,18 @@ function dateGlobals({clock, dateAtZeroMs}: EnvironmentOwner): Record<string, un
   const now = (): number => dateAtZeroMs + clock.nowMs;
   let hasMadeDate = false;
   function BoxDate(this: unknown, ...values: unknown[]): unknown {
-    if (new.target === undefined) return new Date(now()).toString();
+    if (new.target === undefined) return String(Reflect.construct(Date, [now()], BoxDate));
     hasMadeDate = true;
-    const parts = values.length === 0 ? [now()] : values;
-    return Reflect.construct(Date, parts, new.target);
+    return Reflect.construct(Date, [values.length === 0 ? now() : readInUtc(values)], new.target);
   }
   // Of its own, so that `date.constructor` is no way to the real one.
-  const prototype = Object.create(Date.prototype, {
+  const prototype = Object.create(UTC_DATE_PROTOTYPE, {
     constructor: {value: BoxDate, writable: true, configurable: true},
     toTemporalInstant: TO_TEMPORAL,
   }) as object;
   Object.defineProperty(BoxDate, 'name', {value: 'Date'});
   return {
-    Date: Object.assign(BoxDate, {prototype, now, parse: Date.parse, UTC: Date.UTC}),
+    Date: Object.assign(BoxDate, {prototype, now, parse: parseInUtc, UTC: Date.UTC}),
     structuredClone(...given: Parameters<typeof structuredClone>): unknown {
       const clone = structuredClone(...given);
       if (hasMadeDate) adoptDates(clone, prototype);

@@ -72,7 +72,7 @@ export function writeSheet(
 
 /** Excel expects semicolons wherever the comma is the decimal mark. @throws WrongUse */
 function chooseSeparator(name: string | undefined): SheetPlan['separator'] {
-  if (name === undefined) return (0.5).toLocaleString().includes(',') ? ';' : ',';
+  if (name === undefined) return Intl.NumberFormat().format(0.5).includes(',') ? ';' : ',';
   if (name === 'comma' || name === ',') return ',';
   if (name === 'semicolon' || name === ';') return ';';
   throw new WrongUse(`--separator is comma or semicolon, not "${name}"`);
