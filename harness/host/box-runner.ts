@@ -13,10 +13,11 @@ import {FAULT_TEXT_MAX, dataLength} from './box';
 import type {BootInput, BoxSpec, Effect, Fault, Input, WireText, WrongCall} from './box';
 import {BoxClock} from './box-clock';
 import {definitionLine} from './loading/definition-line';
+import {TERM_LIMIT, checkLogSuffix, checkWhole, nameReceiver} from './effect-fields';
 import {environmentOf, seededRandom} from './globals/environment';
 import {cleanStacks, faultAt, faultOf, loopFault, studentFrames} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
-import {showArgument, toWire, whole} from './json';
+import {showArgument, toWire} from './json';
 import type {Json} from './json';
 import {missingFile} from './loading/load-refusals';
 import type {LoadingBox, ModuleLoader} from './loading/module-loader';
@@ -359,9 +360,7 @@ export class BoxRunner implements LoadingBox {
       watchDelays: listener => { this.clock.delayListener = listener; },
       random: () => this.random(),
       send: (to, message) => emit({
-        // Another process may send only a string here. No box has the name of any other value.
-        kind: 'send', to: typeof to === 'string' ? to : showArgument(to),
-        message: toWire(message, 'message'),
+        kind: 'send', to: nameReceiver(to), message: toWire(message, 'message'),
       }),
       append: given => {
         const record = toWire(given, 'record');
@@ -371,17 +370,17 @@ export class BoxRunner implements LoadingBox {
       sync: () => emit({kind: 'sync'}),
       rewrite: given => this.rewrite(given),
       apply: (index, term, command) => emit({
-        kind: 'apply', index: whole(index, 'index'), term: whole(term, 'term'),
+        kind: 'apply', index: checkWhole(index, 'index'), term: checkWhole(term, 'term', TERM_LIMIT),
         command: toWire(command, 'command'),
       }),
       restore: (index, snapshot) => emit({
-        kind: 'restore', index: whole(index, 'index'), snapshot: toWire(snapshot, 'snapshot'),
+        kind: 'restore', index: checkWhole(index, 'index'), snapshot: toWire(snapshot, 'snapshot'),
       }),
       result: (callId, value) => emit({kind: 'result', callId, value: toWire(value, 'result')}),
       reject: (callId, error) => emit({kind: 'reject', callId, error}),
       changed: (fields, log) => emit({
         kind: 'changed', fields: toWire(fields, 'state'),
-        log: log === undefined ? null : toWire(log, 'log'),
+        log: log === undefined ? null : toWire(checkLogSuffix(log), 'log'),
       }),
       log: line => this.log(line),
       noteWrongCall: this.noteWrongCall,

@@ -8,6 +8,7 @@
 import {KitDamaged} from './box';
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import {definitionLine, sourcesOfModule} from './loading/definition-line';
+import {readTodo} from './effect-fields';
 import type {ContractError} from './guest';
 import {isSolutionName} from './loading/joined-exports';
 import {LoadRefused} from './loading/load-refusals';
@@ -76,9 +77,7 @@ function faultOfAny(
     return fault(kind, String(error.message), frames);
   }
   if (error.culprit !== undefined) return culpritFault(error, kind, spec, locate);
-  const {lab, functionName} = error;
-  const todo = kind === 'not written' && lab !== undefined && functionName !== undefined
-    ? {todo: {lab, functionName}} : {};
+  const todo = kind === 'not written' ? {todo: readTodo(error.lab, error.functionName)} : {};
   return {
     ...fault(kind, sentence(error, kind) + spreadIn(error, frames), frames), ...todo,
     ...isOfJson(error) ? {isOfJson: true} : {},

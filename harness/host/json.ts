@@ -78,12 +78,6 @@ export function toWire(value: unknown, what: string): string {
   return JSON.stringify(value);
 }
 
-/** The same on every host: one of another process would not even take NaN. @throws NotJson */
-export function whole(value: number, what: string): number {
-  if (Number.isInteger(value)) return value;
-  throw new NotJson(what, String(value));
-}
-
 /** Says why `toWire` would refuse a value, if it would. */
 export function findNotJson(value: unknown, what: string): string | undefined {
   try {

@@ -7,6 +7,7 @@
  */
 import {FAULT_TEXT_MAX, KitDamaged} from '../box';
 import type {Effect, Fault, FaultKind, WrongCall} from '../box';
+import {COUNT_LIMIT, TERM_LIMIT} from '../effect-fields';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
   'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
@@ -24,10 +25,6 @@ const EFFECTS_LIMIT = 20_100;
 const PRINTS_LIMIT = 20_100;
 /** Records of a disk. */
 const TEXTS_LIMIT = 200_000;
-/** Indexes and lines: far beyond all that a run can count to. */
-const COUNT_LIMIT = 1e9;
-/** A world may begin in a very late term (scenario/scale.ts), and no code counts up to a term. */
-const TERM_LIMIT = Number.MAX_SAFE_INTEGER;
 /** Thirty years, in ms. */
 const TIME_LIMIT = 1e12;
 /** Objects and lists within each other: whoever walks through them does so by recursion. */

@@ -1,10 +1,14 @@
 /** A student's slip has the same result in this process as in the grader's. */
 import {expect} from 'chai';
+import {NotWrittenFault} from '../../../harness/scenario/errors/fault-watch';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import {StudentBoxes} from './student-boxes';
 import {Hosts} from './three-hosts';
 
 const SLIPS = `
+  import {todo} from '#raft';
+  export const leaveTodo = (context, ...values) => todo(...values);
+  export const report = (context, method, ...values) => context[method](...values);
   export const rotate = ({servers}) => { servers.push(servers.shift()); return servers; };
   export const listServers = ({servers}) => servers;
   export const sendTo = (context, to) => context.send(to, 'hello');
@@ -42,6 +46,32 @@ describe('a running box', () => {
         for (const values of [[], [2], [['S2']]]) {
           const {rule} = await failureOf(boxes().call('S1', 'sendTo', ...values));
           expect(rule).to.equal('sends-to-known-servers');
+        }
+      });
+
+      it('is not written, whatever the arguments of its todo are', async () => {
+        const cases = [
+          [['termAt', 3], {lab: 0, functionName: 'termAt'}],
+          [[1, 5], {lab: 1, functionName: '?'}],
+          [[1.5, 'termAt'], {lab: 0, functionName: 'termAt'}],
+        ] as const;
+        for (const [values, missing] of cases) {
+          const error = await boxes().call('S1', 'leaveTodo', ...values)
+            .catch((thrown: unknown) => thrown);
+          expect(error).to.be.instanceOf(NotWrittenFault);
+          expect((error as NotWrittenFault).missing).to.include(missing);
+        }
+      });
+
+      it('breaks a rule, and keeps its process, if an index or term is out of range', async () => {
+        const calls = [
+          ['apply', 2e9, 1, 'x'], ['apply', 1, 1e20, 'x'], ['restore', 2e9, 'x'],
+          ['changed', {}, {from: 0, entries: []}], ['changed', {}, {from: 2e9, entries: []}],
+        ];
+        for (const call of calls) {
+          const {rule, claim} = await failureOf(boxes().call('S1', 'report', ...call));
+          expect(rule).to.equal('keeps-the-contract');
+          expect(claim).to.include('out of range');
         }
       });
 
