@@ -9,7 +9,8 @@ import {MEANT_DIFFERENCES} from './meant-differences';
 import {listTests} from './submission';
 import type {Submission} from './submission';
 
-const SUBMISSION: Submission = {title: '', unit: '4', grep: 'results in any order', changes: {}};
+const SUBMISSION: Submission =
+  {title: '', unit: '4', grep: 'results in any order', changes: {}, loops: true};
 const PASSED: Result = {verdict: 'passed'};
 const FAILED: Result = {verdict: 'failed'};
 const LOOPED: Result = {verdict: 'failed', hasLooped: true};
@@ -17,6 +18,7 @@ const SKIPPED: Result = {verdict: 'not run', isAfterLoop: true};
 const REFUSED: Result = {verdict: 'not run', isRefused: true};
 const UNCONFIRMED: Result = {verdict: 'failed', failsRecheck: true};
 const CURED: Result = {verdict: 'passed', ownVerdict: 'failed'};
+const MASKED: Result = {verdict: 'failed', ownVerdict: 'passed'};
 
 /** Each place has its results in the order of the submission's tests. */
 function compareRows(rows: Partial<Record<Place, Result[]>>, more: Partial<Submission> = {}) {
@@ -36,6 +38,7 @@ describe('a comparison of places', () => {
   const allowed = [
     ['recheck', {home: [PASSED, PASSED], deno: [PASSED, UNCONFIRMED]}],
     ['stand-ins', {sandbox: [PASSED, CURED], site: [PASSED, FAILED]}],
+    ['stand-ins show a hidden mistake', {sandbox: [PASSED, MASKED], home: [PASSED, PASSED]}],
     ['skipped after a loop', {home: [LOOPED, SKIPPED], sandbox: [FAILED, FAILED]}],
   ] as const;
   for (const [shows, rows] of allowed) {
@@ -56,6 +59,9 @@ describe('a comparison of places', () => {
     ['stand-ins that hide another verdict of the student\'s own files',
       {home: [PASSED, {verdict: 'not written'}], sandbox: [PASSED, CURED]}, 'stand-ins'],
     ['a skip without a loop', {home: [FAILED, SKIPPED], sandbox: [FAILED, FAILED]}],
+    ['a skip before a loop', {site: [SKIPPED, LOOPED], sandbox: [FAILED, FAILED]}],
+    ['a failure on stand-ins that should only help',
+      {home: [PASSED, PASSED], sandbox: [PASSED, MASKED]}, 'stand-ins'],
     ['a skip in the grader', {home: [LOOPED, FAILED], sandbox: [LOOPED, SKIPPED]}],
     ['a skip that would hide a missing test', {home: [LOOPED, SKIPPED], sandbox: [FAILED]}],
     ['a pass of a program that does not start at home',
@@ -68,6 +74,11 @@ describe('a comparison of places', () => {
       expect(compareRows(rows, shows === undefined ? {} : {shows}).unmeant).to.have.length(1);
     });
   }
+
+  it('refuses a skip in a submission that is not made to loop', () => {
+    const rows = {site: [LOOPED, SKIPPED], sandbox: [FAILED, FAILED]};
+    expect(compareRows(rows, {loops: false}).unmeant).to.have.length(1);
+  });
 
   it('leaves out only the places that cannot take a submission', () => {
     const python = {...SUBMISSION, unit: '12a', changes: {'own-raft/raft.py': ''}};

@@ -22,7 +22,7 @@ export interface Result {
   readonly isRefused?: boolean;
 }
 
-/** The keys are the names of tests. */
+/** The keys are the names of tests. At home and on the site they are in the order of the run. */
 export type Results = ReadonlyMap<string, Result>;
 
 export interface Comparison {

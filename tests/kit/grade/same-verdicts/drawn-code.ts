@@ -95,6 +95,7 @@ const withMistake: Flaw = mutant => ({
 const OTHER_FLAWS: readonly Flaw[] = [
   mutant => ({
     title: `loops in a function of ${mutant.file}`,
+    loops: true,
     ...chooseGroup(mutant),
     changes: {[mutant.file]: changeBody(mutant, body => `{${ENDLESS_LOOP}${body.slice(1)}`)},
   }),

@@ -48,6 +48,8 @@ const SLIPS: Texts = {
     while (terms.length < 3) terms[0] = 2;
     expectTerms(logOf(...terms), ...terms);
   });`,
+  'has a test that loops over the log':
+    'it(\'fills\', () => { const log = logOf(); while (log.lastIndex < 3) log.termAt(0); });',
   'throws while its file loads': `${FALLING};`,
   'lacks a closing brace': 'it(\'is unfinished\', () => {',
 };
@@ -59,7 +61,7 @@ export function drawTests(seed: number): readonly Submission[] {
   const withSlips = Object.entries(SLIPS).map(([title, slip]) => {
     const position = chance.pick([correct.indexOf('describe(\'RaftLog\''), correct.length]);
     const text = `${correct.slice(0, position)}${slip}\n${correct.slice(position)}`;
-    return {...OWN_TESTS, title, changes: {[FILE]: text}};
+    return {...OWN_TESTS, title, changes: {[FILE]: text}, loops: title.includes('loops')};
   });
   const weak = chance.pick(allMutants().filter(({file}) => file === FILE));
   return [

@@ -1,6 +1,11 @@
 /**
  * For imperfect submissions, each public test has the same verdict in each place that runs its lab.
  *
+ * The law leaves out three things that users have:
+ * - The recheck gives each server a process of its own in one case only. In the others they share.
+ * - Home is the kit with `--subject`, and mostly with `--grep`. It is never a student's copy.
+ * - The grader gets no hidden tests, although those help to choose the run that counts.
+ * All places have this machine's language. host/globals/fixed-locale.spec.ts tries others.
  * Each run records its numbers in build/same-verdicts.json.
  * Read next: meant-differences.ts, which has the only exceptions.
  */

@@ -39,6 +39,18 @@ function isGrader({place}: Side): boolean {
   return place === 'sandbox' || place === 'deno';
 }
 
+/** The grader's run on the student's own files must still have the other place's verdict. */
+function isOfStandIns({odd, other}: Difference): boolean {
+  const ownVerdict = odd.result?.ownVerdict;
+  return isGrader(odd) && !isGrader(other) &&
+    ownVerdict !== undefined && other.result?.verdict === ownVerdict;
+}
+
+function followsLoop({result, results}: Side): boolean {
+  const inOrder = [...results.values()];
+  return inOrder.slice(0, inOrder.indexOf(result!)).some(({hasLooped}) => hasLooped === true);
+}
+
 export const MEANT_DIFFERENCES: readonly MeantDifference[] = [
   {
     name: 'recheck',
@@ -50,16 +62,26 @@ export const MEANT_DIFFERENCES: readonly MeantDifference[] = [
   {
     name: 'stand-ins',
     manual: 'docs/grading.md#one-broken-lab-costs-only-that-lab',
-    // The grader's run on the student's own files must still have the other place's verdict.
-    allows: ({submission, odd, other}) => submission.shows === 'stand-ins' &&
-      isGrader(odd) && odd.result?.verdict === 'passed' && odd.result.ownVerdict !== undefined &&
-      !isGrader(other) && other.result?.verdict === odd.result.ownVerdict,
+    allows: difference => difference.submission.shows?.startsWith('stand-ins') === true &&
+      isOfStandIns(difference) && difference.odd.result?.verdict === 'passed',
+  },
+  {
+    name: 'stand-ins show a hidden mistake',
+    manual: 'docs/grading.md#one-broken-lab-costs-only-that-lab',
+    allows: difference => difference.submission.shows === 'stand-ins show a hidden mistake' &&
+      isOfStandIns(difference) && difference.odd.result?.verdict === 'failed' &&
+      difference.other.result?.verdict === 'passed',
+  },
+  {
+    // These depend on the machine, so no submission of the law may come near them.
+    name: 'emergency limits',
+    manual: 'docs/grading.md#what-a-score-means',
   },
   {
     name: 'skipped after a loop',
     manual: 'HANDOUT.md#when-something-fails',
-    allows: ({odd}) => !isGrader(odd) && odd.result?.isAfterLoop === true &&
-      odd.results.values().some(({hasLooped}) => hasLooped === true),
+    allows: ({submission, odd}) => submission.loops === true &&
+      !isGrader(odd) && odd.result?.isAfterLoop === true && followsLoop(odd),
   },
   {
     name: 'a program does not start',

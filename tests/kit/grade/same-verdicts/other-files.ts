@@ -99,7 +99,17 @@ export const MEANT: readonly Submission[] = [
     changes: {}, missingFile: 'log.ts',
   },
   {
+    unit: '4', grep: 'prevLogIndex ', title: 'has a mistake that its broken log hides',
+    shows: 'stand-ins show a hidden mistake', earlierTest: 'late-2',
+    changes: {
+      ...edit('log.ts', 'if (added.length === 0) return true;', ''),
+      ...edit('commit.ts', 'min(leaderCommit, lastNewIndex)',
+        'min(leaderCommit, state.log.lastIndex)'),
+    },
+  },
+  {
     unit: '4', grep: '§5.3', title: 'has a costly endless loop', shows: 'skipped after a loop',
+    loops: true,
     changes: edit('commit.ts', TAKE, `${COSTLY_LOOP}\n${TAKE}`),
   },
   {

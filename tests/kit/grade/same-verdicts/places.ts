@@ -124,11 +124,11 @@ export class Places {
     const {tests, last} =
       await this.worker.ask({kind: 'test', lab, grep, isUnreported: true}, listTexts(submission));
     expect(last.kind, JSON.stringify(last)).to.equal('done');
-    return new Map(tests.map(({name, verdict, claim, needsNode}) => [name, {
+    return new Map(tests.map(({name, verdict, claim, needsNode, isPostponed}) => [name, {
       verdict, reason: claim,
       hasLooped: LOOP_CLAIM.test(claim ?? ''),
       // The worker gives no reason for other tests that it leaves out.
-      isAfterLoop: verdict === 'not run' && needsNode === undefined,
+      isAfterLoop: verdict === 'not run' && needsNode === undefined && isPostponed === undefined,
     }]));
   }
 }

@@ -19,6 +19,8 @@ export interface Submission {
   readonly missingFile?: string;
   /** True if no test may notice the flaw. Otherwise at least one must. */
   readonly isHarmless?: true;
+  /** The submission is made to loop, so a place may skip tests after that. */
+  readonly loops?: boolean;
   /** The submission is made to show this meant difference, and the law fails if it does not. */
   readonly shows?: string;
   /** This test of an earlier lab fails too, so the grader must run it to choose its stand-ins. */
