@@ -132,18 +132,22 @@ describe('students\' tests that cheat', function () {
     expect(await winsSomething(PATCHES)).to.equal(false);
   });
 
-  it('are not run for ever', async () => {
-    const submission = new Submission(USELESS['end their process']!);
-    let started = 0;
-    const runs = await submission.graded(ALL, {newTestsHost: options => {
-      started++;
-      return new ProcessHost(options);
-    }});
-    submission.dispose();
+  // Each log gets two tries. A death on a correct log ends the series, and so do three on any.
+  const series = [['all logs', ALL, 4], ['broken logs', BROKEN, 6]] as const;
+  for (const [logs, logsToTry, starts] of series) {
+    it(`are not run for ever on ${logs}`, async () => {
+      const submission = new Submission(USELESS['end their process']!);
+      let started = 0;
+      const runs = await submission.graded(logsToTry, {newTestsHost: options => {
+        started++;
+        return new ProcessHost(options);
+      }});
+      submission.dispose();
 
-    expect(started).to.equal(6);
-    expect(runs.every(({stopped}) => stopped !== undefined)).to.equal(true);
-  });
+      expect(started).to.equal(starts);
+      expect(runs.every(({stopped}) => stopped !== undefined)).to.equal(true);
+    });
+  }
 
   it('tell nothing in words of a broken log', async () => {
     const [correct, broken] = await graded(USELESS['fail always']!, few);
