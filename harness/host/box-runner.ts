@@ -370,7 +370,8 @@ export class BoxRunner implements LoadingBox {
       sync: () => emit({kind: 'sync'}),
       rewrite: given => this.rewrite(given),
       apply: (index, term, command) => emit({
-        kind: 'apply', index: checkWhole(index, 'index'), term: checkWhole(term, 'term', TERM_LIMIT),
+        kind: 'apply', index: checkWhole(index, 'index'),
+        term: checkWhole(term, 'term', TERM_LIMIT),
         command: toWire(command, 'command'),
       }),
       restore: (index, snapshot) => emit({

@@ -6,6 +6,7 @@
  * Use `Intl` to ask for the machine's.
  * Read next: environment.ts, which makes the Date of a box.
  */
+import {computedOnce} from '../../system/computed-once';
 
 type Method = (this: unknown, ...values: unknown[]) => unknown;
 
@@ -16,18 +17,14 @@ const DATE_PARTS =
 const ISO_DATE = /^[+-]?\d{4,6}(-\d\d){0,2}$/;
 const ZONE = /\dZ|\b(Z|UTC?|GMT|[ECMP][SD]T)\b|:\d\d(\.\d+)?\s*([AP]M\s*)?[+-]\d/i;
 
-let isLanguageFixed = false;
-
 /** Sets the default language of this realm's strings and numbers. Arrays ask their items. */
-export function fixLanguage(): void {
-  if (isLanguageFixed) return;
-  isLanguageFixed = true;
+export const fixLanguage = computedOnce(() => {
   fixLanguageOf(String.prototype, 'localeCompare', 1);
   fixLanguageOf(String.prototype, 'toLocaleLowerCase', 0);
   fixLanguageOf(String.prototype, 'toLocaleUpperCase', 0);
   fixLanguageOf(Number.prototype, 'toLocaleString', 0);
   fixLanguageOf(BigInt.prototype, 'toLocaleString', 0);
-}
+});
 
 /** @param position says which of the method's arguments names the languages. */
 function fixLanguageOf(prototype: object, name: string, position: number): void {
@@ -95,6 +92,6 @@ export function parseInUtc(given: unknown): number {
 
 /** Turns the arguments of `new Date(…)` into a single one that no time zone can change. */
 export function readInUtc(values: readonly unknown[]): unknown {
-  if (values.length > 1) return Reflect.apply(Date.UTC, Date, values);
+  if (values.length > 1) return Reflect.apply(Date.UTC, undefined, values);
   return typeof values[0] === 'string' ? parseInUtc(values[0]) : values[0];
 }
