@@ -12,7 +12,7 @@ import {BOX_GLOBALS, LANGUAGE_GLOBALS, MEMBERS_BY_OWNER} from './allow-list';
 import {DELAY_MOST_MS} from '../box-clock';
 import type {BoxClock} from '../box-clock';
 import {showArgument} from '../json';
-import {UTC_DATE_PROTOTYPE, fixLanguage, parseInUtc, readInUtc} from './fixed-locale';
+import {UTC_DATE_PROTOTYPE, parseInUtc, readInUtc} from './fixed-locale';
 import {absent, listAdvisedNames, refuse} from './refusals';
 import {Buffer, formatValues} from '../surroundings';
 
@@ -92,7 +92,6 @@ const languageGlobals: object = Object.freeze(Object.defineProperties({}, Object
 export function environmentOf(
   owner: EnvironmentOwner, provides: readonly string[] = [],
 ): readonly unknown[] {
-  fixLanguage();
   const globals = ownGlobals(owner);
   const box = Object.create(languageGlobals) as Record<string, unknown>;
   globals['globalThis'] = globals['global'] = box;

@@ -2,11 +2,10 @@
  * Gives boxes the same language and time zone on every machine: American English and UTC.
  *
  * No runtime lets a running program choose its language, and a browser keeps its time zone too.
- * Danger: boxes share strings and numbers with the kit, so the kit's default language changes too.
- * Use `Intl` to ask for the machine's.
+ * Danger: boxes share strings and numbers with the kit, so loading this file changes the kit's
+ * default language too. Use `Intl` to ask for the machine's.
  * Read next: environment.ts, which makes the Date of a box.
  */
-import {computedOnce} from '../../system/computed-once';
 
 type Method = (this: unknown, ...values: unknown[]) => unknown;
 
@@ -17,14 +16,12 @@ const DATE_PARTS =
 const ISO_DATE = /^[+-]?\d{4,6}(-\d\d){0,2}$/;
 const ZONE = /\dZ|\b(Z|UTC?|GMT|[ECMP][SD]T)\b|:\d\d(\.\d+)?\s*([AP]M\s*)?[+-]\d/i;
 
-/** Sets the default language of this realm's strings and numbers. Arrays ask their items. */
-export const fixLanguage = computedOnce(() => {
-  fixLanguageOf(String.prototype, 'localeCompare', 1);
-  fixLanguageOf(String.prototype, 'toLocaleLowerCase', 0);
-  fixLanguageOf(String.prototype, 'toLocaleUpperCase', 0);
-  fixLanguageOf(Number.prototype, 'toLocaleString', 0);
-  fixLanguageOf(BigInt.prototype, 'toLocaleString', 0);
-});
+// Each realm loads this file once. Arrays need nothing, because they ask their items.
+fixLanguageOf(String.prototype, 'localeCompare', 1);
+fixLanguageOf(String.prototype, 'toLocaleLowerCase', 0);
+fixLanguageOf(String.prototype, 'toLocaleUpperCase', 0);
+fixLanguageOf(Number.prototype, 'toLocaleString', 0);
+fixLanguageOf(BigInt.prototype, 'toLocaleString', 0);
 
 /** @param position says which of the method's arguments names the languages. */
 function fixLanguageOf(prototype: object, name: string, position: number): void {
