@@ -183,8 +183,8 @@ export function classGradesOf(
     hadZero: (standing, lab) => hadZero(standing, lab, of),
     findDeadlineMs: (standing, lab) =>
       deadlineMs(lab, dueFor(standing, {...of, labs: [{lab, pointsMost: 0}]}), run.policy),
-    listNewlyDue: (grade, ms) => (grade.notGraded ?? []).filter(lab =>
-      !grade.overdue?.includes(lab) && findDeadlineMs(standingOf(grade), lab, of) < ms),
+    listNewlyDue: (grade, ms) =>
+      listNotYetDue(grade).filter(lab => findDeadlineMs(standingOf(grade), lab, of) < ms),
     absent: all.filter(grade => !isReached(grade))
       .filter(grade => run.shard === undefined || mine.has(standingOf(grade).title))
       .map(({submission}) => submission),
@@ -194,6 +194,13 @@ export function classGradesOf(
     extraStrangers: of.extras.strangers, extras: of.extras,
     ...textsOfGrades(book, of),
   };
+}
+
+/** A deadline also matters for an excused lab, because its worth scales her total from then on. */
+function listNotYetDue({notGraded = [], overdue = [], cells = []}: Grade): readonly number[] {
+  const excusedInAdvance = cells.flatMap(({key, state, wouldCount}) =>
+    (typeof key === 'number' && state === 'excused' && !wouldCount ? key : []));
+  return [...notGraded.filter(lab => !overdue.includes(lab)), ...excusedInAdvance];
 }
 
 /** An upload that waits does not hide missing work. Labs of earlier kits get no new 0 this way. */
@@ -269,8 +276,7 @@ function classOf({runs, handIns, people, standings}: StoredClass): Class {
     reach, extras: new ExtraResults(policy, teams, people),
     acts: new PersonalActs(handIns.acts, people, reach, dated),
     begunColumns: findBegunColumns(standings, {entries, reach, run}),
-    gradedLabs: new Set(standings.flatMap(own => own.handIns)
-      .flatMap(({labs}) => labs.map(({lab}) => lab))),
+    gradedLabs: findGradedLabs(standings, reach),
     absentFromExam:
       new Set(listConfirmed(ABSENT_FROM_EXAM, handIns.acts, people).flatMap(own => own.people)),
     waiting: findWaiting(runs, handIns, people),
@@ -289,6 +295,20 @@ function findBegunColumns(
   return Object.keys(run.policy.columns ?? {}).filter(name => standings.some(({person}) =>
     entries.adjustmentsFor(person).some(({column}) => column === name) &&
     !isExcusedFrom(name, reach.excusesOf(person), run.policy)));
+}
+
+/** One early submission does not grade a lab for the class, and no dropout holds it up. */
+function findGradedLabs(standings: readonly Standing[], reach: Reach): ReadonlySet<number> {
+  const students = standings
+    .map(({person, handIns}) =>
+      ({person, labs: handIns.flatMap(({labs}) => labs.map(({lab}) => lab))}))
+    .filter(({labs}) => labs.length > 0);
+  const begun = [...new Set(students.flatMap(({labs}) => labs))];
+  return new Set(begun.filter(lab => {
+    const without = students.filter(({labs}) => !labs.includes(lab));
+    const owing = without.filter(({person}) => !reach.excusesOf(person).includes(lab));
+    return students.length - without.length >= owing.length;
+  }));
 }
 
 function labsOf(

@@ -56,7 +56,7 @@ export interface Class {
   readonly comments: StaffComments;
   /** These columns have a mark that counts, from any student of the class. */
   readonly begunColumns: readonly string[];
-  /** These labs have graded work, from any student of the class. */
+  /** The students with graded work in these labs are at least as many as those who owe it. */
   readonly gradedLabs: ReadonlySet<number>;
   /** Staff have confirmed that these students were absent from the exam. */
   readonly absentFromExam: ReadonlySet<Person>;

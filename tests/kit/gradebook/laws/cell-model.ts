@@ -130,10 +130,17 @@ export class CellModel {
     return lab === undefined || this.isOwed(who, lab) || isInMaximum(this.withoutExcuse(who, name));
   }
 
-  /** An excused lab without a due date counts once it has begun. */
+  /** An excused lab without a due date counts with her own work, or with half of the class's. */
   private isOwed(who: number, lab: Lab): boolean {
-    if (this.isUndated(lab) && this.isExcused(who, lab)) return this.hasBegun(lab);
-    return isInMaximum(this.labCell(who, lab));
+    if (!this.isUndated(lab) || !this.isExcused(who, lab)) {
+      return isInMaximum(this.labCell(who, lab));
+    }
+    const hasWork = (student: number, cell: Lab = lab) => !!this.find('work', student, cell);
+    const expected = STUDENTS
+      .filter(student => CELL_LABS.some(cell => hasWork(student, cell)))
+      .filter(student => hasWork(student) || !this.isExcused(student, lab));
+    const doneCount = expected.filter(student => hasWork(student)).length;
+    return hasWork(who) || doneCount > 0 && doneCount >= expected.length / 2;
   }
 
   private withoutExcuse(who: number, name: CellName): ModelCell {

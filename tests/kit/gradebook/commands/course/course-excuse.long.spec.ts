@@ -142,6 +142,29 @@ describe('the cells of a course', () => {
     expect(['s100', 's101'].map(uploadedTotal)).to.deep.equal(['18', '18']);
   });
 
+  it('scale for an excuse in advance as soon as its lab is due', async () => {
+    await gradeLab1({labs: {1: {points: 10, due: dueOn(0)}, 2: {points: 10, due: dueOn(15)}}});
+    for (const id of ['s100', 's102', 's103', 's104']) trial.handIn(`lab2/${id}`, 8, {version: id});
+    await trial.grade(2, 'lab2');
+    await excuse('s101', '2');
+    expect(uploadedTotal('s101')).to.equal('8');
+    sinon.restore();
+    tickOnEachLook(dueOn(20));
+    expect(await report()).to.include('Ben Moog (s101)  scaled total: 8 -> 16');
+    expect(uploadedTotal('s101')).to.equal('16');
+  });
+
+  it('make up for a lab without a due date only when half of the class has done it', async () => {
+    await gradeLab1({labs: {1: {points: 10, due: dueOn(0)}, 2: {points: 10}}});
+    await excuse('s101', '2');
+    trial.handIn('early/s100', 3);
+    await trial.grade(2, 'early');
+    expect(['s101', 's102'].map(uploadedTotal)).to.deep.equal(['8', '8']);
+    trial.handIn('lab2/s103', 4);
+    await trial.grade(2, 'lab2');
+    expect(uploadedTotal('s101')).to.equal('16');
+  });
+
   it('give no scaled total on a page that lacks hidden tests', async () => {
     trial.reports = ['csv', 'html'];
     trial.judge = (_text, labs) => ({labs: labs.map(lab => foundLab(lab, 6)).map(found => ({
