@@ -10,6 +10,7 @@
 import {definedFields} from '../../host/json';
 import {WrongUse} from '../../system/wrong-use';
 import type {Submission} from '../../grade/intake/submission';
+import {makeDueDateLister, notesOnYears, refuseDistantTimes} from '../inputs/lists/yearless-times';
 import type {HandIn} from '../journal/hand-ins';
 import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
@@ -19,6 +20,10 @@ import type {Student} from '../../grade/model/grade';
 import {refuseContradictions} from '../people/contradictions';
 import {restoreSubmission} from '../people/rosters/member-lines';
 import {isSameStudent, withRoster} from '../people/rosters/roster';
+import type {Listed} from '../people/rosters/roster';
+import {knownDueDates} from '../points/class-grades';
+import {dueDateAlone} from '../points/grade-alone';
+import {computedOnce} from '../../system/computed-once';
 import type {Merged} from '../upkeep/merge';
 import {statedOf} from './attempt-record';
 import {isNews} from './known';
@@ -26,12 +31,12 @@ import {isNews} from './known';
 /** @param named the labs that the roster is for. @throws ListMistake, WrongUse */
 export function linesOfRoster(
   roster: string, {handIns, run, people}: Pick<Merged, 'handIns' | 'run' | 'people'>,
-  named?: readonly number[],
+  named?: readonly number[], tell?: (note: string) => void,
 ): readonly JournalLine[] {
   const at = new Date().toISOString();
-  const stored = handIns.submissions
-    .map(name => restoreSubmission(name, handIns.of(name).at(-1)?.stated.platformName));
-  const {submissions, absent, elsewhere} = withRoster(stored, roster, CourseClock.of(run.policy));
+  const {submissions, absent, elsewhere, yearless} =
+    readForStored(roster, {handIns, run, people}, named);
+  for (const note of notesOnYears(yearless)) tell?.(note);
   const classList = classListsIn(handIns.runs).at(-1)?.members ?? [];
   refuseContradictions({submissions, absent, elsewhere}, classList, 'students.csv');
   const owned = new Map<string, Owned[]>();
@@ -52,6 +57,24 @@ export function linesOfRoster(
     ],
   };
   return [list, ...lines.flatMap(line => datedAnew(line, at))];
+}
+
+/** @throws ListMistake */
+function readForStored(
+  roster: string, {handIns, run, people}: Pick<Merged, 'handIns' | 'run' | 'people'>,
+  named: readonly number[] | undefined,
+): Listed {
+  const {policy} = run;
+  const stored = handIns.submissions
+    .map(name => restoreSubmission(name, handIns.of(name).at(-1)?.stated.platformName));
+  const labs = named ??
+    [...new Set(stored.flatMap(({name}) => handIns.of(name).at(-1)?.assignment ?? []))];
+  const listed =
+    withRoster(stored, roster, CourseClock.of(policy), makeDueDateLister(policy, labs));
+  const dueRules = computedOnce(() => knownDueDates(handIns, run, people));
+  refuseDistantTimes(listed.yearless, {submissions: listed.submissions, labs}, (submission, lab) =>
+    dueDateAlone(submission, lab, {labs: [], policy, dueFor: dueRules()(submission)}));
+  return listed;
 }
 
 interface Owned {

@@ -9,6 +9,7 @@ import path from 'node:path';
 import {stemOf} from '../../grade/intake/open-file-tree';
 import {numberedBeside} from '../../grade/intake/platforms/canvas';
 import type {Submission} from '../../grade/intake/submission';
+import {makeDueDateLister} from '../inputs/lists/yearless-times';
 import {CourseClock} from '../model/course-clock';
 import type {Grade} from '../../grade/model/grade';
 import {lateRuleInWords} from '../../grade/model/late-rule';
@@ -25,6 +26,7 @@ import type {GradedCourse} from './team-uploads';
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
   readonly notes: readonly string[];
   readonly timeColumns?: Listed['timeColumns'];
+  readonly yearless?: Listed['yearless'];
   readonly unused?: Listed['unused'];
 }
 
@@ -33,10 +35,12 @@ export interface Sources extends Pick<GradedCourse, 'classList'> {
   readonly folder: string;
   readonly roster: string | undefined;
   readonly policy: Policy;
+  /** The labs whose due dates give a time its year. An exam has none, and uses no times. */
+  readonly labs?: readonly number[];
 }
 
 export function whoIsWho(
-  submissions: readonly Submission[], {folder, roster, policy, classList = []}: Sources,
+  submissions: readonly Submission[], {folder, roster, policy, labs, classList = []}: Sources,
 ): WhoIsWho {
   const notes: string[] = [];
   const clock = CourseClock.of(policy);
@@ -47,7 +51,7 @@ export function whoIsWho(
   if (roster === undefined) {
     return {submissions: known, unknown: [], absent: [], elsewhere: [], notes};
   }
-  const listed = withRoster(known, roster, clock);
+  const listed = withRoster(known, roster, clock, labs && makeDueDateLister(policy, labs));
   const ofTeams = listed.absent.filter(line => namesOnlyTeam(line, classList));
   notes.push(...listed.notes, ...naming(`${roster}: these lines were ignored, because they name ` +
     'a team and no submission (correct the column "file")', ofTeams.map(({name}) => name)));

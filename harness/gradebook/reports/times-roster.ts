@@ -15,6 +15,7 @@ import {courseMoment, labClock} from '../model/lateness';
 import type {LabClock} from '../model/lateness';
 import {oneLine, plainCell} from '../model/plain-text';
 import {nameList} from '../people/name-list';
+import {DOWNLOAD_TITLE} from '../people/rosters/roster';
 import {studentLabel} from '../people/student-label';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
@@ -48,7 +49,7 @@ export function listTimesMakers(grades: ClassGrades): readonly ReportMaker[] {
   const files = [...Map.groupBy(rows, ({lab}) => lab)].map(([lab, own]) => {
     const hasDownloads = own.some(({download}) => download !== undefined);
     const table = [
-      ['file', `submitted_at_${lab}`, 'download'],
+      ['file', `submitted_at_${lab}`, DOWNLOAD_TITLE],
       ...own.map(({name, download = ''}) => [plainCell(name), '', plainCell(download)]),
     ];
     const text = stringify(hasDownloads ? table : table.map(cells => cells.slice(0, -1)),

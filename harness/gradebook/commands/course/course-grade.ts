@@ -38,6 +38,9 @@ import {WrongUse} from '../../../system/wrong-use';
 import {counted} from '../../../world/text-layout';
 import {labsWorthPoints} from '../../grading/run-line';
 import {notesOnDateOrder} from '../../inputs/lists/date-order';
+import {
+  isYearless, makeDueDateLister, notesOnYears, readYearless,
+} from '../../inputs/lists/yearless-times';
 import {CourseClock} from '../../model/course-clock';
 import {courseMoment, labClock} from '../../model/lateness';
 import {worthOf} from '../../../grade/model/policy';
@@ -65,7 +68,8 @@ import {labsAsked} from '../grade-options';
 import {report, reportMoved} from '../grade/grade-report';
 import type {Reporting} from '../grade/grade-reporting';
 import {setUp} from '../grade/grade-setup';
-import type {GradeOptions, Setup} from '../grade/grade-setup';
+import type {CourseSource, GradeOptions, Setup} from '../grade/grade-setup';
+import {doubtsAboutOldRoster} from '../grade/old-roster';
 import {notesOnJoiners} from '../items/joiners';
 import {bringsWitness} from '../items/missing-work';
 import {gradedScope, mergedScope} from '../moved-elsewhere';
@@ -123,13 +127,15 @@ export function gradeCourse(
     change.say(`${counted(setup.submissions.length, 'submission')} in ${source}`);
     for (const note of setup.notes) change.say(note);
     const doubts = await doubtsAboutDownload(setup, course.classList().members);
+    const stopping =
+      [...doubts, ...doubtsAboutOldRoster(setup, () => change.journal.currentGrades())];
     if (request.dryRun === true) {
-      warn(doubts);
-      if (doubts.length > 0) change.say('The real run needs --anyway.');
+      warn(stopping);
+      if (stopping.length > 0) change.say('The real run needs --anyway.');
       await previewGrading(course, setup, {request, grade});
       return 0;
     }
-    const aboutTests = await checkRun(setup.run, request, doubts);
+    const aboutTests = await checkRun(setup.run, request, stopping);
     const warned = {doubts, warnings: setup.warnings};
     if (setup.run.shard !== undefined) {
       const graded =
@@ -264,7 +270,7 @@ async function setUpCourse(
       'course.json');
   }
   const lab = asked.map(({number}) => String(number));
-  const submittedAt = at === undefined ? undefined : dueDateFrom(at, '--at', course.policy);
+  const time = readGivenTime(at, asked.map(({number}) => number), course);
   const {members, staff = [], notes, exportNotes = [], teamNotes = []} = course.classList();
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes: ofOpening} = await openDownload(download, scratch, {
@@ -280,7 +286,7 @@ async function setUpCourse(
     policy: path.relative(process.cwd(), course.file),
     ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
   }, {
-    classList: members, staff, labs: lab.map(Number), submittedAt,
+    classList: members, staff, labs: lab.map(Number), ...time,
     shown: fetched ? FETCHED_SOURCE : download, fetched,
     ...alone === undefined ? {} : {alone},
   });
@@ -292,7 +298,18 @@ async function setUpCourse(
   const ofDate = notesOnDateOrder([{cells: [{place: '--at', text: at ?? ''}]}], asked, run.policy);
   const warnings = [...ofZip, ...ofDate, ...setup.warnings];
   const allNotes = [...notes, ...exportNotes, ...teamNotes, ...ofZip, ...ofDate, ...setup.notes];
-  return {...setup, run, warnings, notes: allNotes};
+  return {...setup, run, warnings, notes: [...allNotes, ...notesOnYears(time.yearless ?? [])]};
+}
+
+/** @throws ListMistake */
+function readGivenTime(
+  at: string | undefined, labs: readonly number[], {policy}: CourseFolder,
+): Pick<CourseSource, 'submittedAt' | 'yearless'> {
+  if (at === undefined) return {};
+  if (!isYearless(at)) return {submittedAt: dueDateFrom(at, '--at', policy)};
+  const dueDates = makeDueDateLister(policy, labs)();
+  const time = readYearless({place: '--at', text: at}, {clock: CourseClock.of(policy), dueDates});
+  return {submittedAt: time.moment, yearless: [time]};
 }
 
 /** The plan also covers the outdated hand-ins, which are graded after the download. */

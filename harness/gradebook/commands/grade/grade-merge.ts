@@ -76,7 +76,8 @@ async function mergeAndLeave(
     const decided = asked ?? policyWithRulesOf(termJournal, first.run);
     const edited = decided === undefined ? policyEditedSince(first.run, outFolder) : undefined;
     const from = decided ?? edited ?? renewedPolicy(first.run);
-    const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
+    const lines = options.roster === undefined ? []
+      : linesOfRoster(options.roster, first, labs, note => print(tidy(note, reporting.look)));
     const accepting = options.fileTimes === true
       ? acceptFileTimes(merge(sources, {...from, outFolder}), labs) : undefined;
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);

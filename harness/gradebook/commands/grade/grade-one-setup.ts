@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {definedFields} from '../../../host/json';
 import type {SandboxOptions} from '../../../grade/engine/grade-submission';
+import {refuseDistantTimes} from '../../inputs/lists/yearless-times';
 import {dueDateAlone} from '../../points/grade-alone';
 import {PolicyNames} from '../../points/policy-names';
 import {ONE_FORMATS} from '../../reports/formats/formats';
@@ -74,15 +75,17 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
     ? settings.policy : policyAsked(options.policy);
   const seconds = secondsFrom(options.seconds, settings);
   const format = formatNamed(options.format);
-  const {submission, classmates, notes} = withFacts(submissionNamed(named), facts, {
-    policy: asked, roster: options.roster, name: options.name,
+  const numbers = labs.map(({number}) => number);
+  const {submission, classmates, notes, yearless} = withFacts(submissionNamed(named), facts, {
+    policy: asked, roster: options.roster, name: options.name, labs: numbers,
   });
   // Only a roster shows that a similar id in the policy is not another student's.
   const wholeClass = options.roster === undefined ? [] : [submission, ...classmates];
   const policyNames = new PolicyNames(wholeClass.map(namedAs));
   const renamed = policyNames.rename(withOwnNames(asked, [submission]));
-  const policy =
-    withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
+  const policy = withDueDate(renamed, numbers, {...facts, name: submission.name});
+  refuseDistantTimes(yearless ?? [], {submissions: [submission], labs: numbers},
+    (dated, lab) => dueDateAlone(dated, lab, {labs, policy}));
   if (options.fileTimes !== true) refuseFileTimes(submission, labs, policy);
   const dates = labs.flatMap(({number: lab}) => {
     const dueAt = dueDateAlone(submission, lab, {labs, policy});
@@ -110,15 +113,15 @@ function sandboxFlagsIn(settings: AutograderSettings | undefined): SandboxFlags 
 function withFacts(
   alone: Submission, {name, student, students, submittedAt}: SubmissionFacts,
   {name: called, ...sources}: Omit<Sources, 'folder'> & {readonly name: string | undefined},
-): {submission: Submission; classmates: WhoIsWho['absent']; notes: readonly string[]} {
-  const {submissions: [known = alone], absent, unknown, notes} =
+): {submission: Submission; classmates: WhoIsWho['absent']} & Pick<WhoIsWho, 'notes' | 'yearless'> {
+  const {submissions: [known = alone], absent, unknown, notes, yearless = []} =
     whoIsWho([alone], {...sources, folder: path.dirname(alone.path)});
   return {
     submission: {
       ...known, name: called ?? name ?? known.name,
       ...definedFields({student, students, submittedAt}),
     },
-    classmates: absent,
+    classmates: absent, yearless,
     notes: [...notes, ...naming('Handed in, but not in the roster', unknown)],
   };
 }

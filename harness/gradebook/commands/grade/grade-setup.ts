@@ -40,11 +40,14 @@ import {definedFields} from '../../../host/json';
 import {wholeNumber} from '../../../cli/options';
 import {notesOnCopies, whoIsWho} from '../../people/who-is-who';
 import type {TimeFlags} from './required-times';
+import {makeDeadlineFinder} from './own-deadlines';
 import {refuseResultsInClass} from './results-folder';
 import {sandboxAsked} from '../sandbox-options';
 import type {SandboxFlags} from '../sandbox-options';
 import {WrongUse} from '../../../system/wrong-use';
 import {notesOnDateOrder} from '../../inputs/lists/date-order';
+import {refuseDistantTimes} from '../../inputs/lists/yearless-times';
+import type {YearlessTime} from '../../inputs/lists/yearless-times';
 import {isCalled, readWithRecords} from '../../../grade/intake/class-folder';
 import type {Submission} from '../../../grade/intake/submission';
 import {parseShard, shardFrom} from '../../journal/shards';
@@ -59,8 +62,10 @@ import {listFetchedStudents, withFetchedTimes} from '../../moodle/fetched-work';
 import type {Fetched} from '../../moodle/fetched-work';
 
 /** Such a note says how the download was read, or tells what the reports show anyway. */
-const MERE_INFORMATION =
-  /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: |--readmit/;
+const MERE_INFORMATION = [
+  /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: |--readmit/,
+  / has no year, and is read as |^Without a year, /,
+];
 
 export interface GradeOptions extends ReportingOptions, SandboxFlags, TimeFlags {
   readonly jobs?: string;
@@ -112,6 +117,8 @@ export interface CourseSource {
   readonly alone?: Submission;
   /** ISO 8601: the time that --at gives to all submissions. */
   readonly submittedAt?: string | undefined;
+  /** It has that time too, if --at gave no year. */
+  readonly yearless?: readonly YearlessTime[];
   /** It is present if the kit has fetched the download from Moodle. */
   readonly fetched?: Fetched | undefined;
 }
@@ -123,8 +130,9 @@ export function setUp(
   const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const {classList = [], staff = [], fetched} = course ?? {};
-  const sources = {folder, roster: options.roster, policy: asked, classList};
   const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
+  const numbers = labs.map(({number}) => number);
+  const sources = {folder, roster: options.roster, policy: asked, classList, labs: numbers};
   const {all, notes: ofFolder} = listFolder(named, sources, {course, fileNames, labs, options});
   const only = onlyThose(all.submissions, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
@@ -151,7 +159,7 @@ export function setUp(
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
     ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofSheet,
   ];
-  return {
+  const setup: Setup = {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined, fileNames,
     folderShown: path.relative(process.cwd(), folder) || '.', isSample, unusedLines: all.unused,
     run: {
@@ -165,6 +173,9 @@ export function setUp(
     warnings: chooseWarnings([...ofDownload, ...ofEntries, ...ofTimes], filter),
     notInRoster: findNotInRoster(download, course),
   };
+  refuseDistantTimes([...all.yearless ?? [], ...course?.yearless ?? []],
+    {submissions, labs: numbers}, makeDeadlineFinder(setup, classList));
+  return setup;
 }
 
 /** Without a folder's name, the class is the kit's samples. */
@@ -196,7 +207,8 @@ function sampleSettings(
 
 /** The journal keeps the warnings, so none may name a forgotten student. */
 function chooseWarnings(notes: readonly string[], filter: ForgottenFilter): readonly string[] {
-  return notes.filter(note => !MERE_INFORMATION.test(note) && filter.filterText(note) === note);
+  return notes.filter(note =>
+    !MERE_INFORMATION.some(form => form.test(note)) && filter.filterText(note) === note);
 }
 
 function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 'verdictsFolder'> {
@@ -254,7 +266,7 @@ function withTimes(download: readonly Submission[], {files, policy, course, labs
   const submittedAt = course?.submittedAt;
   if (submittedAt === undefined) return withWorksheet(known, files.moodle, policy);
   const submissions = known.map(({submittedAtByLab: _byLab, ...submission}) =>
-    ({...submission, submittedAt, isTimeByRoster: true as const}));
+    ({...submission, submittedAt, isTimeByRoster: true as const, isTimeTyped: true as const}));
   return {submissions, notes: []};
 }
 

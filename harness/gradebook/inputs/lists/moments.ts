@@ -35,9 +35,11 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const ORDERS: readonly Order[] = ['day first', 'month first'];
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*[.,]* /i;
-/** '21:04', '9:04 PM', '21:04:11.123+01:00'. */
-const TIME =
-  /^(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?: ?([ap])\.?m\.?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$/i;
+/** '21:04', '9:04 PM', '9pm', '21:04:11.123+01:00'. */
+const TIME = new RegExp(String.raw`^(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?)?` +
+  String.raw`(?: ?([ap])\.?m\.?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$`, 'i');
+/** A time has minutes, or else 'am' or 'pm'. */
+const DATE_AND_TIME = /^(.+?),?(?: at | |(?<=\d)T)(\d\d?(?::| ?[ap]\.?m).*)$/i;
 const MOMENT = '2026-11-30T23:59:00+01:00';
 
 export interface Moments {
@@ -81,18 +83,28 @@ function readCell(cell: TimeCell): Written {
     const {day, ...time} = serial;
     return {...cell, ...time, days: {'day first': day, 'month first': day}, offset: ''};
   }
-  const text = cell.text.replace(/\s+/g, ' ').replace(WEEKDAY, '');
-  const [, date = '', time = ''] = /^(.*?\d),?(?: at | |T)(\d\d?:.*)$/i.exec(text) ?? [];
-  const [, hour, minute, second = 0, half, offset = ''] = TIME.exec(time) ?? [];
-  const hours = half === undefined ? Number(hour)
-    : Number(hour) % 12 + (half.toLowerCase() === 'p' ? 12 : 0);
-  const days = readDay(date);
-  if (Object.keys(days).length === 0 || !(hours < 24 && Number(minute) < 60)) {
+  const parts = splitMoment(cell.text);
+  const days = readDay(parts?.date ?? '');
+  if (parts === undefined || Object.keys(days).length === 0) {
     throw new ListMistake(`${cell.place} takes a moment with its offset, such as ${MOMENT}, or ` +
       `a day and a time, such as 2026-11-30 23:59, not "${cell.text}"`);
   }
+  return {...cell, days, timeMs: parts.timeMs, offset: parts.offset};
+}
+
+/** Returns undefined unless the text ends in a time of day. The date before it is not checked. */
+export function splitMoment(
+  written: string,
+): Pick<Written, 'timeMs' | 'offset'> & {readonly date: string} | undefined {
+  // Text from a browser may have non-breaking spaces, and invisible marks of its direction.
+  const text = written.replace(/\p{Cf}/gu, '').replace(/\s+/g, ' ').trim().replace(WEEKDAY, '');
+  const [, date = '', time = ''] = DATE_AND_TIME.exec(text) ?? [];
+  const [, hour, minute = 0, second = 0, half, offset = ''] = TIME.exec(time) ?? [];
+  const hours = half === undefined ? Number(hour)
+    : Number(hour) % 12 + (half.toLowerCase() === 'p' ? 12 : 0);
+  if (!(hours < 24 && Number(minute) < 60)) return undefined;
   const timeMs = hours * HOUR_MS + Number(minute) * MINUTE_MS + Number(second) * SECOND_MS;
-  return {...cell, days, timeMs, offset};
+  return {date, timeMs, offset};
 }
 
 /** A column is written in one way, so one clear date settles the others. */
@@ -115,7 +127,8 @@ function isoOf(days: Readings, order: Order): string {
   return isoDay(days[order] as Day);
 }
 
-function momentOf(
+/** @throws ListMistake */
+export function momentOf(
   {place, text, days, timeMs, offset}: Written, order: Order, clock: CourseClock | undefined,
 ): string {
   const wallMs = Date.parse(isoOf(days, order)) + timeMs;

@@ -21,8 +21,10 @@ import {
 } from '../../inputs/lists/saved-ids';
 import {describeSplitIds, describeSplitLabs} from '../../inputs/lists/split-numbers';
 import {Table} from '../../inputs/lists/table';
-import {rosterColumn} from '../../inputs/lists/titles';
+import {rosterColumn, titleKey} from '../../inputs/lists/titles';
 import type {RosterColumn, RosterTitle} from '../../inputs/lists/titles';
+import {isYearless, notesOnYears, readYearless} from '../../inputs/lists/yearless-times';
+import type {ListDueDates, YearlessTime} from '../../inputs/lists/yearless-times';
 import {callNames} from '../../../grade/intake/class-folder';
 import {isForeignArchive, stemOf} from '../../../grade/intake/open-file-tree';
 import type {Submission} from '../../../grade/intake/submission';
@@ -49,6 +51,8 @@ export interface Listed {
   /** What an instructor should know of the list itself, a line each. */
   readonly notes: readonly string[];
   readonly timeColumns: readonly TimeColumn[];
+  /** The caller checks these against the students' own deadlines, with `refuseDistantTimes`. */
+  readonly yearless: readonly YearlessTime[];
   /** The unused lines, with their times. */
   readonly unused?: readonly Entry[];
 }
@@ -70,18 +74,27 @@ export const SECTIONS = '; ';
 
 const ID_COLUMNS: readonly RosterColumn[] = ['id', 'file'];
 
+/** The kit's own roster of missing times has this column, which is only for its reader. */
+export const DOWNLOAD_TITLE = 'download';
+
 const NOBODY = 'there is neither a file nor an id, an email or a name';
 
-/** @param clock by which times without an offset are told. @throws ListMistake */
+/**
+ * @param clock by which times without an offset are told.
+ * @param listDueDates is omitted by a caller that needs no times. Those without a year stay empty.
+ * @throws ListMistake
+ */
 export function withRoster(
   download: readonly Submission[], roster: string, clock?: CourseClock,
+  listDueDates?: ListDueDates,
 ): Listed {
   const forms = download.map(listRosterForms);
   const submissions = forms.flat();
   const table = Table.read(readGivenFile(roster, 'list'), {
     what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
   });
-  const {entries, notes, timeColumns} = new Roster(roster, table, clock).read();
+  const {entries, notes, timeColumns, yearless} =
+    new Roster(roster, table, clock).read(listDueDates);
   const entryOf = new Map(submissions.map(submission => [submission,
     callNames(submission).flatMap(name => entries.get(name) ?? [])[0]]));
   const used = new Set([...entryOf.values()]);
@@ -111,7 +124,7 @@ export function withRoster(
     name: stemOf(name), ...definedFields({student, students, excused}),
   });
   return {
-    submissions: listed, unknown: unknown.map(({name}) => name), timeColumns,
+    submissions: listed, unknown: unknown.map(({name}) => name), timeColumns, yearless,
     missing: without.map(({name}) => name), unused: without.filter(entry => !isHere(entry)),
     absent: ofStudents.filter(entry => !isHere(entry)).map(about),
     elsewhere: [...without.filter(isHere).map(about), ...found.flatMap(listOwnExcuses)],
@@ -249,10 +262,13 @@ class Roster {
     const isFirst = ({column, lab, at}: typeof found[number]): boolean => column !== undefined &&
       found.findIndex(one => one.column === column && one.lab === lab) === at;
     this.columns = found.filter((one): one is Column => isFirst(one));
-    this.unused = found.filter(one => one.title !== '' && !isFirst(one)).map(({title}) => title);
+    this.unused = found.filter(one => one.title !== '' && !isFirst(one)).map(({title}) => title)
+      .filter(title => titleKey(title) !== DOWNLOAD_TITLE);
   }
 
-  read(): {readonly entries: ReadonlyMap<string, Entry>} & Pick<Listed, 'notes' | 'timeColumns'> {
+  read(
+    listDueDates: ListDueDates | undefined,
+  ): {entries: ReadonlyMap<string, Entry>} & Pick<Listed, 'notes' | 'timeColumns' | 'yearless'> {
     if (!this.columns.some(({column}) => column === 'file')) {
       throw new ListMistake(`${this.file}: it needs a column "file" or "submission"; it has ` +
         `${this.table.header.filter(title => title !== '').join(', ') || 'no columns'}`);
@@ -263,7 +279,8 @@ class Roster {
     this.table.refuseLongRows(this.file);
     this.refuseSharedIds();
     const timeColumns = this.columns.filter(({column}) => column === 'submittedAt')
-      .map(column => ({...column, cells: this.timeCells(column)}));
+      .map(column => ({...column, ...this.timeCells(column, listDueDates)}));
+    const yearless = timeColumns.flatMap(column => column.yearless);
     const times =
       timeColumns.map(column => ({...column, ...readMoments(column.cells, this.clock)}));
     const lines = new Map<string, Line[]>();
@@ -283,8 +300,9 @@ class Roster {
     });
     return {
       entries: new Map([...lines].map(([name, own]) => [name, this.together(own)])),
-      timeColumns,
+      timeColumns, yearless,
       notes: [
+        ...notesOnYears(yearless),
         ...this.unused.length === 0 ? []
           : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
         ...times.filter(({lab}) => lab !== undefined && !isLabNumber(lab)).map(({title, lab}) =>
@@ -309,9 +327,20 @@ class Roster {
       'has other ones. Remove one of the two columns, and grade again');
   }
 
-  private timeCells({title, at}: Column): readonly TimeCell[] {
-    return this.table.rows.map(({line, cells}) =>
-      ({place: `${this.file}:${line}: ${title}`, text: cells[at] ?? ''}));
+  /** A time without a year is replaced by its moment. */
+  private timeCells(
+    {title, at, lab}: Column, listDueDates: ListDueDates | undefined,
+  ): {readonly cells: readonly TimeCell[]} & Pick<Listed, 'yearless'> {
+    const yearless: YearlessTime[] = [];
+    const cells = this.table.rows.map(row => {
+      const cell = {place: `${this.file}:${row.line}: ${title}`, text: row.cells[at] ?? ''};
+      if (!isYearless(cell.text)) return cell;
+      if (listDueDates === undefined) return {...cell, text: ''};
+      const time = readYearless(cell, {clock: this.clock, dueDates: listDueDates(lab)});
+      yearless.push({...time, lab});
+      return {...cell, text: time.moment};
+    });
+    return {cells, yearless};
   }
 
   private cell(row: number, column: RosterColumn): string {
