@@ -19,6 +19,7 @@ import {runDigestOf, worthOf} from '../../grade/model/policy';
 import type {Policy} from '../../grade/model/policy';
 import {FileTimes, listAcceptedLabs} from '../points/time/file-times';
 import {isPlatformUpload} from '../reports/formats/feedback-zip';
+import {mayHaveIdWord} from '../people/id-words';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 import type {ClassOptions} from './grade-class';
@@ -68,6 +69,7 @@ function memberFrom(
     name, ...definedFields({platformName, student, students, excused}),
     ...uploads.length === 0 || ALIAS.test(name) ? {} : {uploads},
     ...isArchive(name) || isForeignArchive(place) ? {isMatchedByStem: true} : {},
+    ...(platformName ?? student) === undefined && mayHaveIdWord(name) && {isSearchedForId: true},
   };
 }
 

@@ -19,6 +19,7 @@ import {
 import {areOtherNumbers, ConfirmedOwners} from './confirmed-owners';
 import {FetchedOwners} from './fetched-owners';
 import {IdHistory} from './id-history';
+import {findByIdWord} from './id-words';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {
   accountKey, isForOneAssignment, platformNameIn, studentBy,
@@ -94,6 +95,8 @@ export interface Mention {
 export interface RunMember extends Member {
   /** An archive's ending is no part of its student's name. Older gradings lack this rule. */
   readonly isMatchedByStem?: true;
+  /** An id among the words of its name suggests its student. Older gradings lack this rule. */
+  readonly isSearchedForId?: true;
 }
 
 export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver' | 'confirmed'>;
@@ -111,6 +114,8 @@ export class Sightings {
   private readonly submissionKeys: ReadonlySet<string>;
   /** Each has a lab and a name without its ending: '3 s17'. */
   private readonly stemKeys: ReadonlySet<string>;
+  /** Each key has a lab and a name. The value is the time of its first run that looked for ids. */
+  private readonly idSearchTimes: ReadonlyMap<string, string>;
   private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
   /** The students who have a copy of a team's upload on Canvas, by names like 'leekim_4102'. */
   private readonly studentByCopy: ReadonlyMap<string, Student | undefined>;
@@ -139,6 +144,7 @@ export class Sightings {
     this.confirmed = new ConfirmedOwners(acts, this.ids);
     this.submissionKeys = new Set(all.map(({submission}) => plainKey(submission)));
     this.stemKeys = new Set(runs.flatMap(listStemKeys));
+    this.idSearchTimes = new Map(inTime(runs).toReversed().flatMap(listIdSearches));
     const claims = [
       ...all.map(handInMention),
       ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
@@ -171,6 +177,11 @@ export class Sightings {
     }
     const mention = memberMention(member, line);
     return this.sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
+  }
+
+  /** Lists whom runs and lists have named for a submission, the newest last. */
+  listClaims(submission: string): readonly Mention[] {
+    return this.claimsByName.get(submission) ?? [];
   }
 
   private partsOf(handIn: HandIn): readonly OwnedPart[] {
@@ -233,7 +244,13 @@ export class Sightings {
       return this.ownersOf({...mention, submission: stem}, lab);
     }
     return findBySimilarId(classLists, mention.submission, this.submissionKeys) ??
-      findByWholeName(classLists, mention.submission) ?? {students: []};
+      findByWholeName(classLists, mention.submission) ??
+      this.suggestById(mention.submission, lab) ?? {students: []};
+  }
+
+  private suggestById(submission: string, lab: number | undefined): Owners | undefined {
+    const gradedAt = this.idSearchTimes.get(`${lab} ${submission}`);
+    return gradedAt === undefined ? undefined : findByIdWord(this.classLists, submission, gradedAt);
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */
@@ -266,6 +283,12 @@ function listStemKeys({members, labs}: RunLine): readonly string[] {
   return members
     .filter((member: RunMember) => member.isMatchedByStem === true)
     .flatMap(({name}) => labs.map(lab => `${lab} ${stemOf(name)}`));
+}
+
+function listIdSearches({members, labs, at = ''}: RunLine): readonly (readonly [string, string])[] {
+  return members
+    .filter((member: RunMember) => member.isSearchedForId === true)
+    .flatMap(({name}) => labs.map(lab => [`${lab} ${name}`, at] as const));
 }
 
 /** A claim is about all attempts in its download, including those that its run did not grade. */

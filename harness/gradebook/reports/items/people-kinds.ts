@@ -128,12 +128,12 @@ export const PEOPLE_KINDS = {
       'has the line "homework,s104".',
   },
   'guessed-owner': {
-    headline: 'their submission was matched without an id',
+    headline: 'their submission was matched by a guess',
     withholds: 'labs',
     next: EXPLAIN,
-    explanation: 'The submission has no id or e-mail, so the kit went by its name. A wrong match ' +
-      'gives one student\'s points to another. Even a full name may be that of a namesake ' +
-      'who is not in students.csv yet.',
+    explanation: 'The submission is not named by an id or e-mail alone, so the kit went by a ' +
+      'student\'s name, or by an id among other words. A wrong match gives one student\'s points ' +
+      'to another. Even a full name may be that of a namesake who is not in students.csv yet.',
     choices: [
       'To name the student yourself, write a roster.csv with the columns file and id, and a line ' +
         'for the submission. Then run: course grade {lab} DOWNLOAD --roster roster.csv',
