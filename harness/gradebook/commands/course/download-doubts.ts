@@ -10,7 +10,7 @@ import {worksheetIn} from '../../journal/worksheets';
 import {hasMoodleName} from '../../people/moodle-download';
 import type {People} from '../../people/people';
 import type {Person} from '../../people/register';
-import {coreLabs} from '../../../scenario/labs';
+import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {counted} from '../../../world/text-layout';
 import {Refused, takenOrRefused} from '../../../grade/intake/submission';
@@ -69,7 +69,7 @@ export async function doubtsAboutDownload(
   const labs = run.labs.filter(({number}) =>
     arrivals.some(({knownLabs}) => !knownLabs.includes(number)));
   return labs.flatMap(lab => otherLab(lab, download) ?? notBegun(lab, download) ??
-    nextLab(lab, download) ?? allLate(lab, download) ?? [])
+    laterLab(lab, download) ?? allLate(lab, download) ?? [])
     .concat(labs.length === 0 ? [] : strangers(download));
 }
 
@@ -98,18 +98,21 @@ function notBegun(lab: Lab, {arrivals, run}: Download): string | undefined {
     `${arrivals.length} submissions.`;
 }
 
-function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefined {
-  const next = coreLabs().find(({number}) => number === lab.number + 1);
-  if (next === undefined || run.labs.includes(next)) return undefined;
-  if (arrivals.length < 2 || whoHandedIn(next, people()).size > 0) return undefined;
+/** A download has the work of earlier labs too, so the last lab that fits is named. */
+function laterLab(lab: Lab, {arrivals, people, run}: Download): string | undefined {
+  if (arrivals.length < 2) return undefined;
   const done = whoHandedIn(lab, people());
   const replacing = arrivals.filter(({owners, knownLabs}) =>
     !knownLabs.includes(lab.number) && owners().some(owner => done.has(owner)));
-  const ahead = replacing.filter(arrival => hasBegun(next, arrival));
-  const aheadOwners = ahead.flatMap(({owners}) => owners());
-  if (ahead.length < 2 || !isMost(aheadOwners, [...done])) return undefined;
-  return `This looks like the download of lab ${next.number}: ${ahead.length} submissions have ` +
-    `work on it, and would replace those of lab ${lab.number}.`;
+  for (const later of allLabs().filter(({number}) => number > lab.number).toReversed()) {
+    if (run.labs.includes(later) || whoHandedIn(later, people()).size > 0) continue;
+    const ahead = replacing.filter(arrival => hasBegun(later, arrival));
+    const aheadOwners = ahead.flatMap(({owners}) => owners());
+    if (ahead.length < 2 || !isMost(aheadOwners, [...done])) continue;
+    return `This looks like the download of lab ${later.number}: ${ahead.length} submissions ` +
+      `have work on it, and would replace those of lab ${lab.number}.`;
+  }
+  return undefined;
 }
 
 /** After a lab's first grading, a download of latecomers is to be expected. */
