@@ -43,7 +43,7 @@ import {readPolicy, WALL_TIME} from '../../inputs/policy-file';
 import {isTimeZone} from '../../model/calendar';
 import {DEFAULT_POLICY, dueDatesIn} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
-import {isClearZoneName, suggestZone} from '../../model/zone-names';
+import {findOppositeOffset, isClearZoneName, suggestZone} from '../../model/zone-names';
 import {connect, readCourseAddress} from '../../moodle/site';
 import {naming} from '../../people/name-list';
 import {dueDateFrom} from './course-adjust';
@@ -75,8 +75,7 @@ const DUE_EXAMPLE = '"labs": {"1": {"due": "2026-10-16 23:59"}}';
 const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
   name: name => name.trim() !== '' && name.length <= NAME_LENGTH_MAX ||
     refuse(`the name must have 1 to ${NAME_LENGTH_MAX} characters`),
-  zone: zone => isPlainZone(zone) ||
-    refuse(`"${zone}" is not a time zone with an area and a city, such as ${suggestZone(zone)}`),
+  zone: zone => isPlainZone(zone) || refuseZone(zone),
   platform: word => PLATFORMS.some(one => one === word) ||
     refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
   students: file => readStudentsFile(file).table.refuseLongRows(file),
@@ -318,6 +317,13 @@ function machineZone(): string {
 
 function isPlainZone(name: string): boolean {
   return isClearZoneName(name) && isTimeZone(name);
+}
+
+function refuseZone(name: string): never {
+  const offset = findOppositeOffset(name);
+  const wanted = `a time zone with an area and a city, such as ${suggestZone(name)}`;
+  if (offset === undefined) refuse(`"${name}" is not ${wanted}`);
+  refuse(`"${name}" means ${offset}, with the opposite sign: give ${wanted}`);
 }
 
 function notesOnZone({timeZone}: Policy): readonly string[] {

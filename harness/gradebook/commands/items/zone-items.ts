@@ -18,7 +18,7 @@ import type {Grade} from '../../../grade/model/grade';
 import {lateRuleFrom} from '../../../grade/model/late-rule';
 import {dueDatesIn} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
-import {isClearZoneName, suggestZone} from '../../model/zone-names';
+import {findOppositeOffset, isClearZoneName, suggestZone} from '../../model/zone-names';
 import {FETCHED_SOURCE, listWorksheetActs, worksheetIn} from '../../journal/worksheets';
 import {hasMoodleName} from '../../people/moodle-download';
 import type {ClassGrades} from '../../points/class-grades';
@@ -36,7 +36,8 @@ export function findZoneItems(grades: ClassGrades): readonly Item[] {
 function findUnclearZone(policy: Policy): readonly Item[] {
   const {timeZone = 'UTC'} = policy;
   if (isClearZoneName(timeZone)) return [];
-  const readAs = new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
+  const readAs = findOppositeOffset(timeZone) ??
+    new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
   const dated = [policy, ...Object.values(policy.sections ?? {})]
     .flatMap(({labs}) => Object.keys(labs).map(Number))
     .filter(lab => dueDatesIn(policy, lab).length > 0);
