@@ -103,18 +103,19 @@ async function observe(
 }
 
 /** Returns the texts that are right for a cell. */
-function listRightTexts(
+async function listRightTexts(
   staff: CloneStaff, clone: Clone, {who, column}: {who: number; column: Column},
-): readonly string[] {
+): Promise<readonly string[]> {
   const lines = readLines(staff.readResult(clone, 'totals.csv'));
   const line = lines.find(one => one['student email'] === emailOf(who)) ?? {};
   const title = findTitle(line, column);
   if (title === undefined) return ['', 'EX'];
+  if (column === 'total') return [await staff.findPlatformTotal(clone, line)];
   const isExcused = staff.route === 'Canvas' && line['note']!.includes(`Excused: ${column}.`);
   return [line[title] || (isExcused ? 'EX' : '')];
 }
 
-function checkUpload(staff: CloneStaff, clone: Clone, lab: number): void {
+async function checkUpload(staff: CloneStaff, clone: Clone, lab: number): Promise<void> {
   const {platform, route} = staff;
   const columns = route === 'worksheet' ? [`lab ${lab}` as Column] : COLUMNS;
   const cells = [...NAMES.keys()]
@@ -129,7 +130,7 @@ function checkUpload(staff: CloneStaff, clone: Clone, lab: number): void {
     if (isSeen && before.text === '6.5') expect(text, `law 2, ${place}`).to.not.equal('');
     if (isByPerson === true || skippedRows.includes(who)) continue;
     if (named.some(line => line.includes(place))) continue;
-    expect(text, `law 2, ${place}`).to.be.oneOf(listRightTexts(staff, clone, {who, column}));
+    expect(text, `law 2, ${place}`).to.be.oneOf(await listRightTexts(staff, clone, {who, column}));
   }
 }
 
@@ -152,7 +153,7 @@ async function followMerge(staff: CloneStaff, {shared, apart, last}: CloneTerm):
     }
   }
   if (!expected['final advice']) return false;
-  checkUpload(staff, uploader!, last.lab);
+  await checkUpload(staff, uploader!, last.lab);
   return true;
 }
 

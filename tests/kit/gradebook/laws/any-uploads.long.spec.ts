@@ -2,9 +2,9 @@
  * Two laws about the marks on the platform, on drawn terms with several uploads.
  *
  * 1. After an upload that the kit advises, each cell equals totals.csv, or an item names it. The
- *    exceptions are held grades, an omitted lab whose upload was skipped, and a person's marks
- *    that no export shows. No term removes a column. Moodle also skips a row that was graded
- *    since its worksheet was downloaded, and the kit cannot see that.
+ *    total is scaled after an excuse. The exceptions are held grades, an omitted lab whose upload
+ *    was skipped, and a person's marks that no export shows. No term removes a column. Moodle also
+ *    skips a row that was graded since its worksheet was downloaded, and the kit cannot see that.
  * 2. No upload clears a person's mark that the export showed, unless the kit gave the same value.
  *
  * random-runs.ts says how to draw more.
@@ -15,6 +15,7 @@ import * as fc from 'fast-check';
 import sinon from 'sinon';
 import {COLUMNS, findTitle, readLines} from '../trials/platform-models';
 import type {Column, Mark} from '../trials/platform-models';
+import {findPlatformTotal} from '../trials/platform-total';
 import {randomRuns, SEED} from '../trials/random-runs';
 import {emailOf, NAMES, tickOnEachLook} from '../trials/trial-course';
 import {COMMANDS, ROUTES, UploadStaff} from '../trials/trial-uploads';
@@ -100,7 +101,9 @@ class Term {
       if (line['note'] === 'Held back.') return undefined;
       const title = findTitle(line, column);
       if (title === undefined) return this.staff.isOnCanvas ? ['', 'EX'] : [''];
-      const isExcused = this.staff.isOnCanvas && line['note']!.includes(`Excused: ${column}.`);
+      const {trial: {folder: course}, isOnCanvas} = this.staff;
+      if (column === 'total') return [findPlatformTotal({course, line, isOnCanvas})];
+      const isExcused = isOnCanvas && line['note']!.includes(`Excused: ${column}.`);
       return [line[title] || (isExcused ? 'EX' : '')];
     };
   }

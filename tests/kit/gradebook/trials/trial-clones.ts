@@ -13,6 +13,7 @@ import {git} from './course-clones';
 import type {KitProcess} from './kit-process';
 import {CANVAS_TITLES, Platform} from './platform-models';
 import type {Column} from './platform-models';
+import type {TotalRequest} from './platform-total';
 import {askForCodes} from './status-codes';
 import {dueOn, emailOf, idOf, NAMES} from './trial-course';
 
@@ -195,6 +196,11 @@ export class CloneStaff {
   readResult({folder}: Clone, name: string): string {
     const file = path.join(folder, 'results', name);
     return fs.existsSync(file) ? fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : '';
+  }
+
+  findPlatformTotal({folder: course}: Clone, line: TotalRequest['line']): Promise<string> {
+    const request: TotalRequest = {course, line, isOnCanvas: this.route === 'Canvas'};
+    return this.kit.runScript(require.resolve('./platform-total.ts'), request, {now: this.now});
   }
 
   /** Lets several clones do the same thing at the same time. */
