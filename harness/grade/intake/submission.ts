@@ -84,6 +84,8 @@ export interface Submission {
   readonly submittedAt?: string;
   /** True if a roster says so, and not the platform. */
   readonly isTimeByRoster?: true;
+  /** True if that time comes from --at, which stands in for a roster. */
+  readonly isTimeTyped?: true;
   /** The same for single labs, by number: it counts more there than `submittedAt`. */
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
   /** The platform's own verdict, where it gives one and no time. */

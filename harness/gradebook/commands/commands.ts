@@ -124,7 +124,7 @@ function addGradeCommand(program: Command): void {
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--dry-run', 'run no code: only list who would be graded, and on which files')
-    .option('--anyway', 'grade even if the kit\'s solution fails one of your own tests')
+    .option('--anyway', 'grade even if the kit suspects a mistake, such as an old roster')
     .option('--force', 'also grade unchanged submissions, and ignore cached test results')
     .option('--verdicts <folder>', 'cache test results here, to share them between results folders')
     .option('--similarity', 'also list pairs that share code, for you to review')
@@ -145,6 +145,7 @@ function addGradeCommand(program: Command): void {
     .option('--policy <file>', 'points and due dates (default: as in the last run)')
     .option('--roster <file>', 'a corrected roster, in the format that grade takes')
     .option('--lab <lab>', 'the lab that the roster corrects (default: the last graded)', collect)
+    .option('--anyway', 'take the roster even if it brings back an earlier owner or excuse')
     .option('--file-times', FILE_TIMES)
     .action(lazily(() =>
       require('./grade/grade-merge') as typeof import('./grade/grade-merge'), 'gradeMergeCommand'));

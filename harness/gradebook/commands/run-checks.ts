@@ -95,12 +95,18 @@ export function isAtTerminal(): boolean {
 }
 
 export async function isConfirmed(question: string): Promise<boolean> {
+  const answer = await readAnswer(`${question} (y/N)`);
+  return /^y(?:es)?$/i.test(answer?.trim() ?? '');
+}
+
+/** Returns undefined after Ctrl-C or Ctrl-D. */
+export async function readAnswer(question: string): Promise<string | undefined> {
   const terminal = readline.createInterface({input: process.stdin, output: process.stdout});
   const closed = once(terminal, 'close').then(() => undefined);
-  const answer = await Promise.race([terminal.question(`${question} (y/N) `), closed])
+  const answer = await Promise.race([terminal.question(`${question} `), closed])
     .catch(() => undefined);
   terminal.close();
   // Ctrl-C and Ctrl-D leave the cursor on the question's line.
   if (answer === undefined) process.stdout.write('\n');
-  return /^y(?:es)?$/i.test(answer?.trim() ?? '');
+  return answer;
 }

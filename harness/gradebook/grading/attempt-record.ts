@@ -43,10 +43,12 @@ export function statedOf(submission: Submission): Stated {
   const {platformName, submittedAt, submittedAtByLab, isTimeByRoster, attemptAt} = submission;
   const {isMarkedLate, markedFor} = submission;
   const students = studentsOf(submission);
+  const timeFrom = submission.isTimeTyped === true ? 'typed' : 'roster';
   return {
     ...definedFields({isMarkedLate, markedFor, platformName}),
     ...students.length === 0 ? {} : {students},
     ...definedFields({submittedAt, submittedAtByLab, isTimeByRoster, attemptAt}),
+    ...(isTimeByRoster ?? submittedAtByLab) !== undefined && {timeFrom},
     ...definedFields({platformScores: submission.platformScores}),
   };
 }

@@ -399,7 +399,7 @@ class ClassRun {
   private noteRegrade(handIn: HandIn, answer: LastAnswer, digests: KitDigests): void {
     const {run: {runDigest}, journal, known} = this.means;
     const {submission, at, digest, labFiles, assignment, actIds} = handIn;
-    const {record: _inFirstLine, ...stated} = handIn.stated;
+    const {record: _inFirstLine, ...stated} = handIn.asGiven ?? handIn.stated;
     const isGraded = answer.kind === 'graded' && answer.found.digest === digest;
     let found = this.notGraded(answer.kind === 'failed' ? answer : {why: 'its files have changed'});
     if (isGraded) {

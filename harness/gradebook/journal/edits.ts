@@ -61,6 +61,8 @@ export interface Change extends Owner, Topic, Content, Origin {
   readonly isRepeat?: true | undefined;
   /** True if `course adjust` has added these points to whatever else the entry has. */
   readonly isAdded?: boolean;
+  /** True if the added points are a line of a list. Kits before 0.14.0 did not write this. */
+  readonly isFromList?: true;
   /** Added points pass their basis on to these versions. */
   readonly confirms?: readonly string[];
   readonly basis?: MarkBasis | undefined;

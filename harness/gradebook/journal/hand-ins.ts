@@ -52,6 +52,10 @@ export interface HandIn {
   /** ISO 8601: when a run saw it; absent in some journals of schema 1. */
   readonly at?: string;
   readonly stated: Stated;
+  /** Only a copy from old-times.ts has this. It is `stated` as the journal has it. */
+  readonly asGiven?: Stated;
+  /** By lab: the old times of a roster that such a copy leaves out. */
+  readonly skippedTimes?: Readonly<Record<string, string>>;
   /** Of all files; empty if it was refused. */
   readonly digest: string;
   readonly labFiles: Readonly<Record<string, LabFiles>>;

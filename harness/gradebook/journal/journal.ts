@@ -109,6 +109,8 @@ export interface Stated {
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
   /** True if `submittedAt` comes from a roster. A platform's time never replaces such a time. */
   readonly isTimeByRoster?: true;
+  /** Tells a roster's times from that of --at, since 0.14.0. old-times.ts needs it. */
+  readonly timeFrom?: 'roster' | 'typed';
   /** Tells a platform's attempts apart, even if they have the same bytes. */
   readonly attemptAt?: string;
   /** Only the last attempt of a download has this, since schema 9. */

@@ -2,7 +2,7 @@
  * Makes the changes of `course adjust`.
  *
  * Promises: a list settles no dispute and confirms no outdated mark.
- * Read next: repeated-lines.ts; commands/course/course-adjust.ts.
+ * Read next: list-lines.ts; commands/course/course-adjust.ts.
  */
 import type {GradedTexts} from '../../runner/submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
@@ -10,21 +10,23 @@ import type {ActLine, Adjustment} from '../journal/acts';
 import type {Edit} from '../journal/edits';
 import type {FoundStudent} from '../people/find-student';
 import type {ClassGrades} from '../points/class-grades';
-import {listCountingIds} from '../points/marks/entries';
+import {agree, areRivals, listCountingIds} from '../points/marks/entries';
 import type {Entry} from '../points/marks/entries';
 import {Changes} from './changes';
 import type {Target} from './changes';
 import {placeComments} from './comment-anchors';
+import {makeLineId} from './line-ids';
 import {describeDispute, describeMark} from './marking-words';
 import {findOutdatedMark} from './outdated-marks';
 import {findPersonalMarkFault} from './personal-marks';
-import {makeLineId} from './repeated-lines';
 import {countingChecksum} from './sheet-students';
 
 export interface AdjustLine extends FoundStudent {
   /** With `replaces`, the points set a column. Otherwise they are added. */
   readonly points: Adjustment & {readonly replaces?: true};
   readonly isFromList?: boolean;
+  /** The id of the earlier line of a list that this one replaces. */
+  readonly corrects?: string;
 }
 
 type FileReader = (checksum: string) => GradedTexts | undefined;
@@ -37,7 +39,7 @@ export function makeAdjustAct(
   const {column, lab = grades.run.policy.columns?.[column!]?.lab ?? 0} = lines[0]!.points;
   const warnings = lines.flatMap(line => {
     const owner = {subject: line.person, who: line.who, lab, column};
-    if (column === undefined && line.points.points === 0) {
+    if (column === undefined && line.points.points === 0 && line.corrects === undefined) {
       return addComments(changes, {...owner, kind: 'comment'}, line, readFiles);
     }
     const fault = findPersonalMarkFault(grades, line.person, column);
@@ -83,11 +85,22 @@ function addPoints(changes: Changes, target: Target, line: AdjustLine): readonly
   const needsLook = entry !== undefined && isOutdated(changes, entry);
   // A point for the whole class is no second look at this student's mark.
   const confirms = entry === undefined || needsLook && isFromList ? [] : listCountingIds(entry);
-  const id = isFromList ? makeLineId(line, entry) : undefined;
-  changes.add(target, {text: reason, points}, confirms, id);
+  const id = isFromList ? makeLineId(line.label, line.points, entry) : undefined;
+  const seen = entry && listCorrectedIds(entry, line);
+  changes.add({...target, seen}, {text: reason, points}, confirms, id);
   if (!needsLook || isFromList) return [];
   const mark = describeMark(changes.grades, entry);
   return [`This adds to an older mark, and settles it: ${mark}`];
+}
+
+/** Two clones may have made the same correction under different ids. */
+function listCorrectedIds({history, seen}: Entry, {corrects}: AdjustLine): readonly string[] {
+  const corrected = history.find(({id}) => id === corrects);
+  if (corrected === undefined) return [];
+  return history
+    .filter(version => version === corrected ||
+      seen.includes(version.id) && areRivals(version, corrected) && agree(version, corrected))
+    .map(({id}) => id);
 }
 
 function isOutdated({grades, studentByPerson}: Changes, entry: Entry): boolean {

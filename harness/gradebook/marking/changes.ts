@@ -56,12 +56,17 @@ export class Changes {
     return this.use({...target, item: entry.item}, side.place, work);
   }
 
-  /** Adds points to whatever an adjustment or a column has, so this never opens a dispute. */
+  /**
+   * Adds points to whatever an adjustment or a column has, in place of the target's `seen`.
+   *
+   * @param lineId is given if the points come from a list.
+   */
   add(
-    target: Target, {text, points}: Content, confirms: readonly string[], id = newActId(),
+    target: Target, {text, points}: Content, confirms: readonly string[], lineId?: string,
   ): Change {
-    const added = {id, text, points, isAdded: true, ...confirms.length > 0 && {confirms}};
-    return this.push({...target, seen: []}, added);
+    const source = lineId === undefined ? {} : {id: lineId, isFromList: true as const};
+    const added = {text, points, isAdded: true, ...confirms.length > 0 && {confirms}};
+    return this.push(target, {...added, ...source});
   }
 
   /** Gives a student an item of the rubric. The item may be new in this act. */

@@ -76,7 +76,8 @@ export class SheetEdits {
     const isCorrected = !cells.every(isCurrentValue) && seen.some(id => !standing.includes(id));
     if (isRepeat && (!isCorrected || this.compared.isOnlyRepeated)) return [];
 
-    const onTop = parts.filter(({isAdded, id}) => isAdded && !seen.includes(id));
+    const onTop = parts.filter(({isAdded, id, replaces = []}) =>
+      isAdded && ![id, ...replaces].some(own => seen.includes(own)));
     if (onTop.length > 0) {
       this.warn(first, `the ${addUp(onTop).points} from course adjust still counts on top, ` +
         'because the sheet did not show it');

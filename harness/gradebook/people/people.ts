@@ -11,6 +11,7 @@ import {computedOnce} from '../../system/computed-once';
 import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
+import {withoutOldTimes} from '../journal/old-times';
 import {Anonymity} from './anonymity';
 import {areSamePeople, DeclaredTeams} from './declared-teams';
 import type {TeamPart} from './declared-teams';
@@ -61,7 +62,7 @@ export class People {
   private readonly revealed: RevealedUploads;
   private readonly seen = new Map<Person, Seen>();
   private readonly standingByPerson: ReadonlyMap<Person, Standing>;
-  /** A standing has a smaller copy of a hand-in that was withdrawn from one of its labs. */
+  /** A standing has a copy of a hand-in that has an old time, or was withdrawn from a lab. */
   private readonly originals = new Map<HandIn, HandIn>();
   private readonly withdrawn: {person: Person; handIn: HandIn; lab: number; act: ActLine}[] = [];
   private readonly ownersByChecksum = computedOnce(() =>
@@ -93,7 +94,7 @@ export class People {
     }
     const begun = inTime(handIns.runs).flatMap(({at}) => at ?? []);
     this.standings = makeStandings(this.findConstantTeams().map(members => {
-      const ordered = inOrder(members[0]!.handIns, begun);
+      const ordered = inOrder(this.skipOldTimes(members[0]!.handIns), begun);
       const names = [...new Set(members.flatMap(one => [...one.names].reverse()))];
       const title = this.findTeamName(members[0]!.person, ordered) ?? names[0] ?? '';
       return {title, names, handIns: ordered, constantTeam: members.map(one => one.person)};
@@ -238,6 +239,15 @@ export class People {
       }
     }
     return sections;
+  }
+
+  private skipOldTimes(handIns: readonly HandIn[]): readonly HandIn[] {
+    const counting = withoutOldTimes(handIns);
+    for (const [position, copy] of counting.entries()) {
+      const handIn = handIns[position]!;
+      if (copy !== handIn) this.originals.set(copy, this.original(handIn));
+    }
+    return counting;
   }
 
   private original(handIn: HandIn): HandIn {

@@ -18,9 +18,18 @@ interface RosterLine {
   readonly labs: readonly number[];
 }
 
+type Excuses = ReadonlyMap<Person, readonly number[]>;
+
 export function findRosterExcuses(
+  people: People, journal: Pick<HandIns, 'runs' | 'lists'>,
+): Excuses {
+  return new Map(listRosterExcuses(people, journal).flatMap(excuses => [...excuses]));
+}
+
+/** Lists what each roster says, the newest last. */
+export function listRosterExcuses(
   people: People, {runs, lists}: Pick<HandIns, 'runs' | 'lists'>,
-): ReadonlyMap<Person, readonly number[]> {
+): readonly Excuses[] {
   const partsByName = Map.groupBy(people.parts, ({handIn}) => handIn.submission);
   const findStudents = ({member, list, labs}: RosterLine): readonly Person[] => {
     const named = people.behind(member, list);
@@ -31,7 +40,7 @@ export function findRosterExcuses(
     const isSameTeam = named.some(person => owners.includes(person));
     return isSameTeam ? [...new Set(owners)] : named;
   };
-  const excuses = new Map<Person, readonly number[]>();
+  const excuses: Excuses[] = [];
   const lastByName = new Map<string, RosterLine>();
   for (const list of inTime([...runsWithMembers(runs), ...lists])) {
     const ofList = new Map<Person, readonly number[]>();
@@ -43,7 +52,7 @@ export function findRosterExcuses(
         ofList.set(person, [...ofList.get(person) ?? [], ...member.excused!]);
       }
     }
-    for (const [person, labs] of ofList) excuses.set(person, labs);
+    excuses.push(ofList);
   }
   return excuses;
 }

@@ -10,6 +10,7 @@ import {readStudentTable, studentsInTable} from '../../course-folder/class-list'
 import type {ListedLine} from '../../course-folder/class-list';
 import {openCourse} from '../../course-folder/course';
 import type {CourseFolder, CourseOption} from '../../course-folder/course';
+import {currentGrades} from '../../course-folder/course-journal';
 import {newAct} from '../../journal/acts';
 import type {ActLine} from '../../journal/acts';
 import {StudentFinder} from '../../people/find-student';
@@ -22,7 +23,6 @@ import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../../points/marks/staff-te
 import {makeAdjustAct} from '../../marking/adjust-entries';
 import type {AdjustLine} from '../../marking/adjust-entries';
 import {givesPoints, notesOnExcusedMarks} from '../../marking/excused-marks';
-import {skipRepeatedLines} from '../../marking/repeated-lines';
 import {TITLES} from '../../marking/sheet-cells';
 import {UnknownLab} from '../../../scenario/labs';
 import {roundPoints} from '../../../scenario/points';
@@ -40,13 +40,18 @@ import type {Extension, Policy} from '../../../grade/model/policy';
 import {naming} from '../../people/name-list';
 import {asSentence} from '../../reports/items/wording';
 import {actInWords} from '../act-words';
+import {isAtTerminal, readAnswer} from '../run-checks';
+import {chooseListLines, chooseTypedLines, listUndecided} from './list-choices';
+import type {ListChoices} from './list-choices';
+import {askAboutLines} from './list-questions';
+import type {Ask} from './list-questions';
 import {describeUnrecorded} from './unrecorded-text';
 import {findTimeItems, notesOnExcess} from '../items/course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from '../grade-options';
 import {findUnfinished, recordOnce} from '../unfinished-acts';
 
-export interface AdjustRequest {
+export interface AdjustRequest extends ListChoices {
   /** A student, a team, or a CSV file with a line for each. */
   readonly student: string;
   /** A lab, or the name of a column. */
@@ -65,10 +70,27 @@ const DAYS_MAX = 1000;
 
 export async function courseAdjustCommand(
   ...[student, part, points, words, options]:
-  [string, string, string | undefined, readonly string[], CourseOption]
+  [string, string, string | undefined, readonly string[], CourseOption & ListChoices]
 ): Promise<void> {
-  adjustPoints(openCourse(options), {student, part, points, reason: words.join(' ')});
+  const course = openCourse(options);
+  const {add, replace} = options;
+  const request = {student, part, points, reason: words.join(' '), add, replace};
+  adjustPoints(course, isAtTerminal() ? await withAnswers(course, request, readAnswer) : request);
   await leave(0);
+}
+
+/** Asks about the lines of a list that the options leave open. @throws WrongUse */
+export async function withAnswers(
+  course: CourseFolder, request: AdjustRequest, ask: Ask,
+): Promise<AdjustRequest> {
+  if (!isList(request)) return request;
+  const grades = currentGrades(course);
+  const {lines} = readList(request, grades.people, targetNamed(request.part, course.policy));
+  return {...request, answers: await askAboutLines(listUndecided(lines, grades, request), ask)};
+}
+
+function isList({student}: AdjustRequest): boolean {
+  return /\.csv$/i.test(student);
 }
 
 /** @throws WrongUse */
@@ -77,10 +99,14 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
   const before = change.journal.currentGrades();
   const {people} = before;
   const target = targetNamed(request.part, course.policy);
-  const list = /\.csv$/i.test(request.student) ? readList(request, people, target) : undefined;
+  const list = isList(request) ? readList(request, people, target) : undefined;
+  if (list === undefined && (request.add === true || request.replace === true)) {
+    throw new WrongUse('--add and --replace are for a CSV file: typed points always count');
+  }
   const lines = list?.lines ?? findAllInClass(people, request.student, labOf(target))
     .map(student => ({...student, points: pointsFrom(request, target)}));
-  const {fresh, notes} = skipRepeatedLines(lines, before);
+  const {fresh, notes} =
+    list === undefined ? chooseTypedLines(lines, before) : chooseListLines(lines, before, request);
   const asked = {
     request: lines.map(({label, points}) => [label, points]),
     addsUp: lines.some(({points}) => points.replaces !== true),
@@ -202,8 +228,7 @@ function readList(
   });
   const twice = lines.find(({person}, n) => lines.findIndex(one => one.person === person) < n);
   if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
-  const addsUp = lines.some(line => line.points.replaces !== true && line.points.points !== 0);
-  const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target, addsUp});
+  const unrecorded = describeUnrecorded(table, {points, reason, isForLab: 'lab' in target});
   const notes = unrecorded === undefined ? [] : [`${file}: ${unrecorded}`];
   if (lines.length > 0) return {lines, notes};
   throw new WrongUse(notes[0] ?? `${file} has no points: its column "points" is empty`);

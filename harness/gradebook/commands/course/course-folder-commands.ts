@@ -209,6 +209,8 @@ function addCorrectingCommands(course: Command): void {
     .argument('[points]', 'a change such as +2 or -0.5; for a column, a value such as 8')
     .argument('[reason...]',
       'the reason, which the student sees; with 0 points, it is only a comment')
+    .option('--add', 'add the file\'s lines that have another reason than an earlier list\'s')
+    .option('--replace', 'let the file\'s lines replace an earlier list\'s with the same reason')
     .action(lazily(load, 'courseAdjustCommand'));
   addCourseCommand(course, 'confirm')
     .description('settle items of course status that you have checked and found right')

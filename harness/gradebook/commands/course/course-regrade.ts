@@ -142,7 +142,7 @@ function findOwnHandIns(grades: ClassGrades, student: string, today: Today): rea
   const {person, label} = findStudent(grades.people, student);
   // Every hand-in is outdated for a kit that has graded none.
   const all = findOutdated(grades, {...today, kitDigest: 'none'});
-  const own = all.filter(({handIn}) => grades.people.owners.get(handIn)?.includes(person));
+  const own = all.filter(({handIn}) => grades.people.ownersOf(handIn).includes(person));
   if (own.length === 0) throw new WrongUse(`${label} has no graded submission in these labs`);
   return own;
 }

@@ -13,8 +13,6 @@ interface ReadColumns {
   /** This is -1 if the list has no reasons. */
   readonly reason: number;
   readonly isForLab: boolean;
-  /** True if the list's points are added to those that students have. */
-  readonly addsUp: boolean;
 }
 
 /** Returns one line, or undefined if every text is recorded. */
@@ -40,9 +38,7 @@ export function describeUnrecorded(table: Table, read: ReadColumns): string | un
   // In a column of the course's own, 0 would replace the mark.
   const advice = read.isForLab && skipped.length > 0
     ? ' To show a reason to the student as a comment, give it 0 points.' : '';
-  const caution = read.addsUp
-    ? ' Use a new list for that text, because another reason here would add the points again.' : '';
-  return `this text was not recorded: ${places.join('; ')}.${advice}${caution}`;
+  return `this text was not recorded: ${places.join('; ')}.${advice}`;
 }
 
 function listStudentColumns(table: Table): readonly number[] {

@@ -38,17 +38,20 @@ import {WrongUse} from '../../../system/wrong-use';
 import {linesOfRoster} from '../../grading/roster-correction';
 import {studentsOf} from '../../../grade/model/grade';
 import {naming} from '../../people/name-list';
+import {doubtsAboutList} from '../../people/rosters/old-lines';
 import {notesOnStudents} from '../../points/policy-notes';
 import {addAbsentMembers} from '../../upkeep/absent-members';
 import {journalFilesOf, merge} from '../../upkeep/merge';
 import type {Merged} from '../../upkeep/merge';
 import {gatherInto} from '../../upkeep/one-journal';
+import {warn} from '../run-checks';
 import {adviseOnFailure} from '../unfinished-acts';
 
 export interface MergeCommandOptions extends ReportingOptions, TimeFlags {
   readonly policy?: string;
   readonly roster?: string;
   readonly lab?: readonly string[];
+  readonly anyway?: boolean;
 }
 
 export async function gradeMergeCommand(
@@ -78,6 +81,7 @@ async function mergeAndLeave(
     const from = decided ?? edited ?? renewedPolicy(first.run);
     const lines = options.roster === undefined ? []
       : linesOfRoster(options.roster, first, labs, note => print(tidy(note, reporting.look)));
+    checkRoster(lines, first, options);
     const accepting = options.fileTimes === true
       ? acceptFileTimes(merge(sources, {...from, outFolder}), labs) : undefined;
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
@@ -104,6 +108,18 @@ async function mergeAndLeave(
     }
     throw error;
   }
+}
+
+/** @throws WrongUse */
+function checkRoster(
+  lines: readonly JournalLine[], {people, handIns}: Merged, {anyway}: MergeCommandOptions,
+): void {
+  const doubts = lines.filter(line => line.kind === 'people')
+    .flatMap(list => doubtsAboutList(list, {people, journal: handIns}));
+  if (doubts.length > 0 && anyway !== true) {
+    throw new WrongUse(`nothing was merged. ${doubts.join(' ')} If you mean it, add --anyway`);
+  }
+  warn(doubts);
 }
 
 /** @throws WrongUse */

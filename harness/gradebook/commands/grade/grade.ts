@@ -31,7 +31,8 @@ import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from '../moved-elsewhere';
 import {notesOnRules} from '../items/rules-items';
-import {checkRun} from '../run-checks';
+import {checkRun, warn} from '../run-checks';
+import {doubtsAboutOldRoster} from './old-roster';
 import {TourTable, tourEnding, tourIntroduction} from './sample-tour';
 import {definedFields} from '../../../host/json';
 import {tidy} from '../../../feedback/report/look';
@@ -68,11 +69,13 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
   const before = shard === undefined ? readEarlierPoints(setup) : [];
+  const doubtsAboutRoster = doubtsAboutOldRoster(setup, () => classGradesInFolder(setup.outFolder));
   if (options.dryRun === true) {
+    warn(doubtsAboutRoster);
     await tellDryRun(setup);
     await leave(0);
   }
-  const aboutTests = await checkRun(setup.run, options);
+  const aboutTests = await checkRun(setup.run, options, doubtsAboutRoster);
   const tour = isTour ? new TourTable(submissions.map(({name}) => name)) : undefined;
   const graded = await runGrading(setup, tour);
   const classGrades = keepDownloadFindings(

@@ -27,6 +27,7 @@ import {findGuessItems} from './guess-items';
 import {findLowScores} from './low-scores';
 import {findMoodleItems} from './moodle-items';
 import {findNamesakes} from './namesake-items';
+import {findOldTimeItems} from './old-time-items';
 import {findPunctualScores} from './punctual-scores';
 import {findUndatedWork} from './time-items';
 
@@ -43,6 +44,7 @@ export function findResultItems(grades: ClassGrades): readonly Item[] {
   return [
     ...findUndatedWork(grades),
     ...findLateByFiles(grades),
+    ...findOldTimeItems(grades),
     ...findCanvasExtensions(grades),
     ...findPunctualScores(grades),
     ...findNamesakes(grades),

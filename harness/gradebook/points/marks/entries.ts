@@ -64,7 +64,7 @@ export function listLineage(version: Version): readonly string[] {
 /** Leaves out the other sides of a dispute, so that they stay listed. */
 export function listCountingIds({history, seen, parts}: Entry): readonly string[] {
   return history
-    .filter(version => seen.includes(version.id) && (version.isAdded || agree(version, parts[0]!)))
+    .filter(version => seen.includes(version.id) && parts.some(part => agree(version, part)))
     .map(({id}) => id);
 }
 
@@ -78,6 +78,12 @@ export function agree(one: Change, other: Change): boolean {
   const format = ({isRemoved = false, text, points, place}: Change): string =>
     JSON.stringify([isRemoved, text, points, place?.file, place?.line, place?.fileDigest]);
   return format(one) === format(other);
+}
+
+/** Added points count beside all others, unless both replace the same version. */
+export function areRivals(one: Version, other: Version): boolean {
+  if (one.isAdded !== true && other.isAdded !== true) return true;
+  return one.replaces?.some(id => other.replaces?.includes(id)) === true;
 }
 
 /** True if two items of a rubric have the same value, and the same dispute about it. */
@@ -118,6 +124,17 @@ function groupByEntry(versions: readonly Version[]): readonly (readonly Version[
   return [...Map.groupBy(versions, version => findSlot(version) ?? findRoot(version.id)).values()];
 }
 
+/** A version joins the side unless it is the rival of one that ranks higher. */
+function buildSide(ranked: readonly Version[], standing: readonly Version[]): Side {
+  const chosen = new Set<Version>();
+  for (const version of ranked) {
+    if (!chosen.values().some(other => areRivals(version, other))) chosen.add(version);
+  }
+  return addUp(standing
+    .filter(version => chosen.has(version))
+    .sort((a, b) => Number(a.isAdded ?? false) - Number(b.isAdded ?? false)));
+}
+
 function buildEntry(subject: Subject, versions: readonly Version[]): Entry {
   const history = versions.toSorted((a, b) => compareActs(a.act, b.act));
   const replaced = new Set(history.flatMap(({replaces = []}) => replaces));
@@ -127,13 +144,15 @@ function buildEntry(subject: Subject, versions: readonly Version[]): Entry {
       const confirming = history.findLast(({confirms}) => confirms?.includes(version.id));
       return confirming === undefined ? version : {...version, basis: confirming.basis};
     });
-  const added = standing.filter(({isAdded}) => isAdded);
-  const [counting = addUp(added), ...rivals] = standing
-    .filter(({isAdded}) => !isAdded)
-    .reverse()
+  const ranked = standing
+    .toReversed()
     .sort((a, b) => Number(a.isRepeat ?? false) - Number(b.isRepeat ?? false))
-    .filter((version, n, all) => !all.slice(0, n).some(newer => agree(newer, version)))
-    .map(version => addUp([version, ...added]));
+    .filter((version, n, all) =>
+      !all.slice(0, n).some(newer => areRivals(newer, version) && agree(newer, version)));
+  const counting = buildSide(ranked, standing);
+  const rivals = ranked
+    .filter(version => !counting.parts.includes(version))
+    .map(version => buildSide([version, ...ranked], standing));
   const {kind, lab, column, item} = counting.parts.at(-1)!;
   return {
     subject, kind, lab, column, item, rivals, history, ...counting,

@@ -206,9 +206,16 @@ function listVersions(lines: readonly Line[]): readonly Version[] {
   const former = new FormerMarks(lines.filter(isFormer)).listVersions();
   const versionById = new Map(former.map(version => [version.id, version]));
   for (const line of lines) {
+    if (isFormer(line)) continue;
+    const {id, isFromList, replaces} = line.entry;
     // A later act may repeat a version, as each use does with its item.
-    if (isFormer(line) || versionById.has(line.entry.id)) continue;
-    versionById.set(line.entry.id, {...line.entry, act: line.act});
+    const known = versionById.get(id);
+    if (known === undefined) versionById.set(id, {...line.entry, act: line.act});
+    else if (isFromList === true && replaces !== undefined) {
+      // Two clones have got this line, and only one may have had the line that it corrects.
+      const all = new Set([...known.replaces ?? [], ...replaces]);
+      versionById.set(id, {...known, replaces: [...all]});
+    }
   }
   return [...versionById.values()];
 }

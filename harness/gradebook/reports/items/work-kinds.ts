@@ -113,6 +113,21 @@ export const WORK_KINDS = {
     example: 'The roster has 2025 for Ada in place of 2026. Her work seems a year early, ' +
       'although it was two days late.',
   },
+  'old-time': {
+    headline: 'a roster repeats a time that was changed since',
+    withholds: 'nothing',
+    next: EXPLAIN,
+    explanation: 'This work had the roster\'s time before, and then got another one from --at or ' +
+      'from another roster. The kit has skipped the old time, so the newer one still counts.',
+    choices: [
+      `If the old time should count again, run: ${GRADE_ONE}.`,
+      'Otherwise write the newer time into the roster, and grade the same files again: course ' +
+        'grade {lab} DOWNLOAD --roster FILE.',
+    ],
+    confirmIf: 'the newer time is right',
+    example: 'The roster makes Ada two days late, and you grant her appeal with --at. Then you ' +
+      'add a latecomer to the roster, and grade again. Ada keeps her 8 points.',
+  },
   'other-attempt': {
     headline: 'another submission might count instead',
     withholds: 'students',

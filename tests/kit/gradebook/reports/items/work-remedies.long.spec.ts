@@ -42,6 +42,19 @@ function gradeCleo(trial: TrialCourse, {lab = 1, points = 9, at = handedInOn(0)}
   return trial.grade(lab, `mail-${points}/s102`, {at});
 }
 
+function gradeCleoByRoster(trial: TrialCourse, time: string) {
+  trial.handIn('mail-9/s102', 9);
+  const roster = trial.write('times.csv', `file,submitted_at\ns102,${time}\n`);
+  return trial.grade(1, 'mail-9', {roster});
+}
+
+async function repeatOldRoster(trial: TrialCourse): Promise<void> {
+  await gradeTwo(trial);
+  await gradeCleoByRoster(trial, handedInOn(2));
+  await gradeCleo(trial);
+  await gradeCleoByRoster(trial, handedInOn(2));
+}
+
 /** Her second submission is better, but too late to count. */
 async function gradeCleoTwice(trial: TrialCourse): Promise<void> {
   await gradeTwo(trial);
@@ -172,6 +185,16 @@ describe('the remedies for work', () => {
       advice: '--at TIME',
       follow: trial => gradeCleo(trial, {at: '2020-11-12 11:00'}),
     },
+    'old-time': [
+      {
+        when: 'the old time is forced', raise: repeatOldRoster, advice: '--at TIME',
+        follow: trial => gradeCleo(trial, {at: handedInOn(2)}),
+      },
+      {
+        when: 'the roster is corrected', raise: repeatOldRoster, advice: '--roster FILE',
+        follow: trial => gradeCleoByRoster(trial, handedInOn(0)),
+      },
+    ],
     'other-attempt': [
       {
         when: 'a time is corrected', raise: gradeCleoTwice, advice: 'If a time is wrong',
