@@ -16,7 +16,7 @@ export function git(folder: string, ...words: readonly string[]): string {
 
 export function commitAll(folder: string): void {
   git(folder, 'add', '-A');
-  git(folder, 'commit', '-qm', 'Work');
+  git(folder, 'commit', '-qm', 'Work', '--allow-empty');
 }
 
 /** Afterwards the trial course is the assistant's clone, which has the work of both. */

@@ -47,7 +47,7 @@ export class PageView {
 }
 
 export class TrialPage {
-  constructor(private readonly trial: TrialCourse, private readonly lab = 1) {}
+  constructor(private readonly trial: Pick<TrialCourse, 'open'>, private readonly lab = 1) {}
 
   load(): PageView {
     return new PageView(this.readCourse().source);
