@@ -52,6 +52,7 @@ export const part: Part = {
     'harness/gradebook/commands/grade/grade.ts': 'It limits the time that stopping may take.',
     'harness/gradebook/course-folder/course-journal.ts': 'It dates the journal.',
     'harness/gradebook/course-folder/new-course.ts': 'It draws the secret of a new course.',
+    'harness/gradebook/inputs/lists/yearless-times.ts': 'It refuses a time in the future.',
     'harness/gradebook/journal': 'It dates the journal.',
     'harness/gradebook/grading/grade-class.ts': 'It names and dates a run.',
     'harness/gradebook/grading/roster-correction.ts': 'It dates the journal.',

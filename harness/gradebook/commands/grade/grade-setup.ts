@@ -96,6 +96,8 @@ export interface Setup extends Reporting {
   readonly isOneSubmission?: boolean;
   /** The roster's lines for which the download has nothing. */
   readonly unusedLines?: WhoIsWho['unused'];
+  /** The roster's times that had no year. */
+  readonly yearless?: WhoIsWho['yearless'];
   readonly run: ClassOptions;
   /** To be said before the run. */
   readonly notes: readonly string[];
@@ -126,6 +128,15 @@ export interface CourseSource {
 export function setUp(
   named: string | undefined, given: GradeOptions, course?: CourseSource,
 ): Setup {
+  const setup = readSetup(named, given, course);
+  const {submissions, run, yearless = []} = setup;
+  refuseDistantTimes([...yearless, ...course?.yearless ?? []],
+    {submissions, labs: run.labs.map(({number}) => number)},
+    makeDeadlineFinder(setup, course?.classList ?? []));
+  return setup;
+}
+
+function readSetup(named: string | undefined, given: GradeOptions, course?: CourseSource): Setup {
   const {isSample, folder, options} = findClass(named, given);
   const {policy: asked, notes: ofPolicy, ...from} = policyHere(options.policy, options.out);
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
@@ -159,7 +170,7 @@ export function setUp(
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
     ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy), ...ofSheet,
   ];
-  const setup: Setup = {
+  return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined, fileNames,
     folderShown: path.relative(process.cwd(), folder) || '.', isSample, unusedLines: all.unused,
     run: {
@@ -171,11 +182,8 @@ export function setUp(
     },
     notes: said.map(line => tidy(line, reporting.look)),
     warnings: chooseWarnings([...ofDownload, ...ofEntries, ...ofTimes], filter),
-    notInRoster: findNotInRoster(download, course),
+    notInRoster: findNotInRoster(download, course), yearless: all.yearless,
   };
-  refuseDistantTimes([...all.yearless ?? [], ...course?.yearless ?? []],
-    {submissions, labs: numbers}, makeDeadlineFinder(setup, classList));
-  return setup;
 }
 
 /** Without a folder's name, the class is the kit's samples. */

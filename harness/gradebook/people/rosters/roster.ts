@@ -15,15 +15,14 @@ import type {TimeColumn} from '../../inputs/lists/date-order';
 import {readGivenFile} from '../../inputs/lists/given-file';
 import {ListMistake} from '../../inputs/lists/list-mistake';
 import {readMoments} from '../../inputs/lists/moments';
-import type {TimeCell} from '../../inputs/lists/moments';
 import {
   areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, SimilarIds,
 } from '../../inputs/lists/saved-ids';
 import {describeSplitIds, describeSplitLabs} from '../../inputs/lists/split-numbers';
 import {Table} from '../../inputs/lists/table';
 import {rosterColumn, titleKey} from '../../inputs/lists/titles';
-import type {RosterColumn, RosterTitle} from '../../inputs/lists/titles';
-import {isYearless, notesOnYears, readYearless} from '../../inputs/lists/yearless-times';
+import type {RosterColumn} from '../../inputs/lists/titles';
+import {notesOnYears} from '../../inputs/lists/yearless-times';
 import type {ListDueDates, YearlessTime} from '../../inputs/lists/yearless-times';
 import {callNames} from '../../../grade/intake/class-folder';
 import {isForeignArchive, stemOf} from '../../../grade/intake/open-file-tree';
@@ -37,6 +36,8 @@ import {PLACEHOLDER} from '../identity-keys';
 import {nameList} from '../name-list';
 import {joinRosterForms, listOwnExcuses, listRosterForms, notesOnTwoTimes} from './member-lines';
 import {notesOnSeveral, notesOnUnusedTimes} from './roster-notes';
+import {notesOnRivalTimes, readTimeCells} from './time-cells';
+import type {Column} from './time-cells';
 
 export interface Listed {
   readonly submissions: readonly Submission[];
@@ -90,9 +91,7 @@ export function withRoster(
 ): Listed {
   const forms = download.map(listRosterForms);
   const submissions = forms.flat();
-  const table = Table.read(readGivenFile(roster, 'list'), {
-    what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
-  });
+  const table = readTable(roster);
   const {entries, notes, timeColumns, yearless} =
     new Roster(roster, table, clock).read(listDueDates);
   const entryOf = new Map(submissions.map(submission => [submission,
@@ -135,6 +134,12 @@ export function withRoster(
       ...mayMisspell ? notesOnUnusedTimes(roster, without) : [],
     ],
   };
+}
+
+function readTable(roster: string): Table {
+  return Table.read(readGivenFile(roster, 'list'), {
+    what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
+  });
 }
 
 function hasOnlyTime({student, excused = [], submittedAt, submittedAtByLab}: Entry): boolean {
@@ -245,11 +250,6 @@ function keysOf({id, email, name}: Student): readonly string[] {
     .flatMap((value, kind) => (value === '' ? [] : [`${kind} ${value}`]));
 }
 
-interface Column extends RosterTitle {
-  readonly title: string;
-  readonly at: number;
-}
-
 class Roster {
   private readonly columns: readonly Column[];
   private readonly unused: readonly string[];
@@ -278,8 +278,9 @@ class Roster {
     this.refuseSplitNumbers();
     this.table.refuseLongRows(this.file);
     this.refuseSharedIds();
+    const reading = {file: this.file, clock: this.clock, listDueDates};
     const timeColumns = this.columns.filter(({column}) => column === 'submittedAt')
-      .map(column => ({...column, ...this.timeCells(column, listDueDates)}));
+      .map(column => ({...column, ...readTimeCells(this.table, column, reading)}));
     const yearless = timeColumns.flatMap(column => column.yearless);
     const times =
       timeColumns.map(column => ({...column, ...readMoments(column.cells, this.clock)}));
@@ -307,40 +308,13 @@ class Roster {
           : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
         ...times.filter(({lab}) => lab !== undefined && !isLabNumber(lab)).map(({title, lab}) =>
           `${this.file}: the times in "${title}" were ignored, because there is no lab ${lab}`),
-        ...timeColumns.flatMap(column => this.notesOnRivalTimes(column)),
+        ...timeColumns.flatMap(column => notesOnRivalTimes(this.table, column, this.file)),
         ...!times.some(({isByClock}) => isByClock) ? []
           : [`${this.file}: times without an offset are those of ${this.clock?.name}`],
         ...times.flatMap(({serials}) => serials ?? []).slice(0, 1)
           .map(serials => `${this.file}: ${serials}`),
       ],
     };
-  }
-
-  private notesOnRivalTimes(used: Column): readonly string[] {
-    const {header, rows} = this.table;
-    const rivals = header.filter((title, at) => {
-      const {column, lab} = rosterColumn(title) ?? {};
-      if (column !== used.column || lab !== used.lab) return false;
-      return rows.some(({cells}) => (cells[at] ?? '') !== '' && cells[at] !== cells[used.at]);
-    });
-    return rivals.map(title => `${this.file}: the times in "${used.title}" count, but "${title}" ` +
-      'has other ones. Remove one of the two columns, and grade again');
-  }
-
-  /** A time without a year is replaced by its moment. */
-  private timeCells(
-    {title, at, lab}: Column, listDueDates: ListDueDates | undefined,
-  ): {readonly cells: readonly TimeCell[]} & Pick<Listed, 'yearless'> {
-    const yearless: YearlessTime[] = [];
-    const cells = this.table.rows.map(row => {
-      const cell = {place: `${this.file}:${row.line}: ${title}`, text: row.cells[at] ?? ''};
-      if (!isYearless(cell.text)) return cell;
-      if (listDueDates === undefined) return {...cell, text: ''};
-      const time = readYearless(cell, {clock: this.clock, dueDates: listDueDates(lab)});
-      yearless.push({...time, lab});
-      return {...cell, text: time.moment};
-    });
-    return {cells, yearless};
   }
 
   private cell(row: number, column: RosterColumn): string {

@@ -1,7 +1,9 @@
 /** Times without a year, as SpeedGrader shows them. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {isYearless, readYearless} from '../../../../../harness/gradebook/inputs/lists/yearless-times';
+import {
+  isYearless, readYearless,
+} from '../../../../../harness/gradebook/inputs/lists/yearless-times';
 import {CourseClock} from '../../../../../harness/gradebook/model/course-clock';
 
 const clock = CourseClock.of({timeZone: 'Europe/Berlin', labs: {}});
