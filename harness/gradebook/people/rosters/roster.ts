@@ -36,7 +36,7 @@ import {PLACEHOLDER} from '../identity-keys';
 import {nameList} from '../name-list';
 import {joinRosterForms, listOwnExcuses, listRosterForms, notesOnTwoTimes} from './member-lines';
 import {notesOnSeveral, notesOnUnusedTimes} from './roster-notes';
-import {notesOnRivalTimes, readTimeCells} from './time-cells';
+import {notesOnRivalTimes, readTimeCells, submittedFrom} from './time-cells';
 import type {Column} from './time-cells';
 
 export interface Listed {
@@ -429,19 +429,6 @@ export function withSections(known: Student | undefined, student: Student): Stud
 /** What all members of a group have in common. */
 function sharedIn({submittedAt, submittedAtByLab, excused}: Entry): string {
   return JSON.stringify([submittedAt, submittedAtByLab, excused]);
-}
-
-/** @param times a lab's number, or undefined for all labs, and the moment; '' if none is known. */
-function submittedFrom(
-  times: readonly (readonly [string | undefined, string])[],
-): Pick<Submission, 'submittedAt' | 'submittedAtByLab'> {
-  const known = times.filter(([, when]) => when !== '');
-  const whole = known.find(([lab]) => lab === undefined)?.[1];
-  const byLab = known.filter(([lab]) => lab !== undefined);
-  return {
-    ...definedFields({submittedAt: whole}),
-    ...byLab.length === 0 ? {} : {submittedAtByLab: Object.fromEntries(byLab)},
-  };
 }
 
 /** What is known of a student; nothing if nothing is. */

@@ -3,6 +3,8 @@
  *
  * Read next: inputs/lists/yearless-times.ts; roster.ts, which reads the other times.
  */
+import type {Submission} from '../../../grade/intake/submission';
+import {definedFields} from '../../../host/json';
 import type {TimeCell} from '../../inputs/lists/moments';
 import type {Table} from '../../inputs/lists/table';
 import {rosterColumn} from '../../inputs/lists/titles';
@@ -37,6 +39,19 @@ export function readTimeCells(
     return {...cell, text: time.moment};
   });
   return {cells, yearless};
+}
+
+/** @param times a lab's number, or undefined for all labs, and the moment; '' if none is known. */
+export function submittedFrom(
+  times: readonly (readonly [string | undefined, string])[],
+): Pick<Submission, 'submittedAt' | 'submittedAtByLab'> {
+  const known = times.filter(([, when]) => when !== '');
+  const whole = known.find(([lab]) => lab === undefined)?.[1];
+  const byLab = known.filter(([lab]) => lab !== undefined);
+  return {
+    ...definedFields({submittedAt: whole}),
+    ...byLab.length === 0 ? {} : {submittedAtByLab: Object.fromEntries(byLab)},
+  };
 }
 
 /** Only the first of two columns for the same times is used. */

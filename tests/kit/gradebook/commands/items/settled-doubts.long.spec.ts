@@ -89,7 +89,8 @@ describe('in a course,', () => {
   it('an older grading keeps its totals until its archives are graded again', async () => {
     trial.handIn('lab/s100.zip', 9);
     await trial.grade(1, 'lab');
-    const older = trial.read('results/journal.jsonl').replaceAll(',"isMatchedByStem":true', '');
+    const older = trial.read('results/journal.jsonl')
+      .replace(/,"(?:isMatchedByStem|isSearchedForId)":true/g, '');
     trial.write('course/results/journal.jsonl', older);
     const total = (): number =>
       currentGrades(trial.open()).grades.find(({student}) => student?.id === 's100')!.total;
