@@ -15,6 +15,7 @@ import {computedOnce} from '../../system/computed-once';
 import {Refused, take} from '../../grade/intake/submission';
 import type {Submission} from '../../grade/intake/submission';
 import {People} from '../people/people';
+import type {RepeatedLines} from '../people/rosters/old-lines';
 import {tryLanguages} from '../../grade/sandbox/language-trial';
 import type {Trial} from '../../grade/sandbox/language-trial';
 import type {ActLine} from '../journal/acts';
@@ -70,6 +71,7 @@ export interface ClassOptions extends PolicyFrom, PlannedRun, Pick<Trial, 'relea
   readonly shard?: Shard;
   /** Students on the roster of whom nothing was handed in. */
   readonly missing?: readonly Absent[];
+  readonly repeated?: RepeatedLines;
   /** Students named in the gradebooks of platforms. */
   readonly listed?: readonly Member[];
   /** Names of those to grade; the others of the class stay as they stand. */
@@ -368,7 +370,8 @@ class ClassRun {
     const digests = this.digestsBySubmission.get(submission)!;
     const labs = labsOfSubmission(submission.name, this.options);
     const record = this.recordsByName.get(submission.name);
-    const stated = {...statedOf(submission), ...definedFields({record})};
+    const repeatsOwners = this.options.repeated?.owners.has(submission.name) || undefined;
+    const stated = {...statedOf(submission), ...definedFields({record, repeatsOwners})};
     const about = {at: new Date().toISOString(), submission: submission.name, stated};
     const regraded = this.options.regrades?.get(submission)?.handIn;
     if (regraded !== undefined) return this.noteRegrade(regraded, answer, digests);

@@ -145,8 +145,9 @@ function datedAnew({submission, all, labs}: RosterLine, at: string): readonly Se
     const students = isNamed && submission.student !== undefined
       ? studentsOf(submission) : owned.students;
     const {digest, labFiles, refused} = handIn;
+    const {repeatsOwners: _ofEarlierRoster, ...before} = handIn.stated;
     const stated = {
-      ...handIn.stated, ...times, ...students.length === 0 ? {} : {students},
+      ...before, ...times, ...students.length === 0 ? {} : {students},
       ...isNamed && submittedAt !== undefined ? {submittedAt} : {},
     };
     const about = {stated, digest, labFiles, ...definedFields({refused})};

@@ -56,7 +56,15 @@ export function runLineOf(submissions: readonly Submission[], options: ClassOpti
     members: [
       ...submissions.map(memberFrom),
       ...missing?.map(one => ({...one, handedInNothing: true})) ?? [],
-    ],
+    ].map(member => withRepeats(member, options)),
+  };
+}
+
+function withRepeats(member: Member, {repeated}: ClassOptions): Member {
+  return {
+    ...member,
+    ...repeated?.owners.has(member.name) === true && {repeatsOwners: true},
+    ...repeated?.excuses.has(member.name) === true && {repeatsExcuse: true},
   };
 }
 

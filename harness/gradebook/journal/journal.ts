@@ -84,6 +84,9 @@ export interface Member {
   readonly uploads?: readonly string[];
   /** Numbers of labs from which the roster excuses them; absent if it says nothing of that. */
   readonly excused?: readonly number[];
+  /** These are true if the roster's line only said what stood. Kits before 0.14.0 lack them. */
+  readonly repeatsOwners?: true;
+  readonly repeatsExcuse?: true;
   /** In a class list: the student's other names on platforms, such as a login. */
   readonly accounts?: readonly string[];
   /** In a class list: the name of the student's declared team, by lab. */
@@ -104,6 +107,8 @@ export interface Stated {
   readonly platformScores?: PlatformScores;
   readonly platformName?: PlatformName;
   readonly students?: readonly Student[];
+  /** True if the roster's line only named the owners who stood. */
+  readonly repeatsOwners?: true;
   /** ISO 8601. */
   readonly submittedAt?: string;
   readonly submittedAtByLab?: Readonly<Record<string, string>>;

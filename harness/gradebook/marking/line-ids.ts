@@ -26,14 +26,15 @@ export function makeLineId(label: string, line: Adjustment, entry: Entry | undef
 
 /**
  * Kits before 0.14.0 did not store this, but the line's id shows it. An act from before schema 9
- * has no such id, so its points may be a list's.
+ * has no such id, so it may be a list's if it names several students.
  *
  * @param label is the student's label today.
  */
 export function mayBeFromList(version: Version, label: string, {history}: Entry): boolean {
   const {id, who, points = 0, text: reason} = version;
   if (version.isAdded !== true) return false;
-  if (version.isFromList === true || version.act.type === 'adjust') return true;
+  if (version.isFromList === true) return true;
+  if (version.act.type === 'adjust') return version.act.entries.length > 1;
   const labels = who === undefined ? [label] : [label, studentLabel(who, [who.submission])];
   return labels.some(own =>
     history.some((_, round) => hashLine(own, {...version, points, reason}, round) === id));

@@ -28,7 +28,7 @@ export function findRosterExcuses(
 
 /** Lists what each roster says, the newest last. */
 export function listRosterExcuses(
-  people: People, {runs, lists}: Pick<HandIns, 'runs' | 'lists'>,
+  people: People, {runs, lists}: Pick<HandIns, 'runs' | 'lists'>, {withRepeats = false} = {},
 ): readonly Excuses[] {
   const partsByName = Map.groupBy(people.parts, ({handIn}) => handIn.submission);
   const findStudents = ({member, list, labs}: RosterLine): readonly Person[] => {
@@ -41,18 +41,23 @@ export function listRosterExcuses(
     return isSameTeam ? [...new Set(owners)] : named;
   };
   const excuses: Excuses[] = [];
+  const known = new Set<Person>();
   const lastByName = new Map<string, RosterLine>();
   for (const list of inTime([...runsWithMembers(runs), ...lists])) {
     const ofList = new Map<Person, readonly number[]>();
+    const decided = new Set<Person>();
     for (const member of list.members.filter(({excused}) => excused !== undefined)) {
       const line = {member, list, labs: (list.kind === 'run' ? list.labs : member.labs) ?? []};
       if (isCarriedOver(line, lastByName.get(member.name))) continue;
       lastByName.set(member.name, line);
       for (const person of findStudents(line)) {
         ofList.set(person, [...ofList.get(person) ?? [], ...member.excused!]);
+        if (member.repeatsExcuse !== true || !known.has(person)) decided.add(person);
       }
     }
-    excuses.push(ofList);
+    // Another clone may have changed what a line repeats.
+    excuses.push(new Map([...ofList].filter(([person]) => withRepeats || decided.has(person))));
+    for (const person of decided) known.add(person);
   }
   return excuses;
 }

@@ -88,6 +88,8 @@ export interface Mention {
   readonly digest?: string;
   readonly stated?: Pick<Stated, 'attemptAt' | 'record'>;
   readonly isCorrection?: boolean;
+  /** A repeat is no claim, because another clone may have corrected what it repeats. */
+  readonly isRepeat?: boolean;
   /** True before schema 4. */
   readonly isOld?: true;
 }
@@ -149,6 +151,7 @@ export class Sightings {
       ...all.map(handInMention),
       ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
     ].filter(({submission, students}) => submission !== '' && students.length > 0)
+      .filter(({isRepeat}) => isRepeat !== true)
       .sort(compareClaims);
     this.claimsByName = Map.groupBy(claims, ({submission}) => submission);
     this.fetched = new FetchedOwners({acts, all}, this.claimsByName);
@@ -231,7 +234,9 @@ export class Sightings {
       (covers(claim) ? corrects(claim, mention) : namesOtherDownload(claim, mention)));
     const own = mention.isOld ? this.oldClaims.ownersOf(mention)
       : mention.students.length > 0 ? mention : undefined;
-    const owners = overruling ?? own ?? claims.findLast(covers) ??
+    const repeated = mention.isRepeat === true
+      ? claims.findLast(claim => claim.at <= mention.at && covers(claim)) : undefined;
+    const owners = overruling ?? repeated ?? own ?? claims.findLast(covers) ??
       this.confirmed.ownersOf(mention, lab) ?? findInClassLists(classLists, mention.submission);
     if (owners !== undefined) return owners;
     if (claims.length > 0) return this.carriedOver(mention, claims);
@@ -315,7 +320,10 @@ function namesOtherDownload(claim: Mention, {platformName, students}: Mention): 
 function handInMention(handIn: HandIn): Mention {
   const {submission, digest, isOldFormat, assignment, at = '', stated} = handIn;
   const {students = [], platformName} = stated;
-  const mention = {submission, digest, platformName, students: named(students), isAbsent: false};
+  const mention = {
+    submission, digest, platformName, students: named(students), isAbsent: false,
+    isRepeat: stated.repeatsOwners === true,
+  };
   return isOldFormat ? oldMention(mention, students)
     : {...mention, students: claimed(students, mention), at, labs: assignment, stated};
 }
@@ -328,6 +336,7 @@ function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
     // A list gives only the name of a download.
     platformName: member.platformName ?? platformNameIn(member.name),
     isCorrection: line.kind === 'people' && line.isCorrection === true,
+    isRepeat: member.repeatsOwners === true,
   };
   return line.schema < 4 || labs === undefined ? oldMention(mention, students)
     : {...mention, students: claimed(students, mention), at: line.at ?? '', labs};

@@ -69,7 +69,7 @@ import {report, reportMoved} from '../grade/grade-report';
 import type {Reporting} from '../grade/grade-reporting';
 import {setUp} from '../grade/grade-setup';
 import type {CourseSource, GradeOptions, Setup} from '../grade/grade-setup';
-import {doubtsAboutOldRoster} from '../grade/old-roster';
+import {withJudgedRoster} from '../grade/old-roster';
 import {notesOnJoiners} from '../items/joiners';
 import {bringsWitness} from '../items/missing-work';
 import {gradedScope, mergedScope} from '../moved-elsewhere';
@@ -120,15 +120,15 @@ export function gradeCourse(
   course: CourseFolder, request: GradeRequest, grade = runGrading,
 ): Promise<number> {
   return withScratchFolder(async scratch => {
-    const setup = await withDownloadWarnings(await setUpCourse(course, request, scratch));
-    checkComparison(request, setup);
-    const change = new CourseChange(course, {reporting: setup});
+    const asked = await withDownloadWarnings(await setUpCourse(course, request, scratch));
+    checkComparison(request, asked);
+    const change = new CourseChange(course, {reporting: asked});
+    const setup = withJudgedRoster(asked, () => change.journal.currentGrades());
     const source = request.fetched ? `Moodle's ${request.fetched.title}` : request.download;
     change.say(`${counted(setup.submissions.length, 'submission')} in ${source}`);
     for (const note of setup.notes) change.say(note);
     const doubts = await doubtsAboutDownload(setup, course.classList().members);
-    const stopping =
-      [...doubts, ...doubtsAboutOldRoster(setup, () => change.journal.currentGrades())];
+    const stopping = [...doubts, ...setup.rosterDoubts ?? []];
     if (request.dryRun === true) {
       warn(stopping);
       if (stopping.length > 0) change.say('The real run needs --anyway.');

@@ -103,6 +103,8 @@ export interface Setup extends Reporting {
   readonly notes: readonly string[];
   /** These of the notes say that a part of the download may be misread. */
   readonly warnings: readonly string[];
+  /** These stop the run, because its roster would bring back an earlier owner or excuse. */
+  readonly rosterDoubts?: readonly string[];
   readonly notInRoster?: RosterWarning | undefined;
 }
 

@@ -32,7 +32,7 @@ import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from '../moved-elsewhere';
 import {notesOnRules} from '../items/rules-items';
 import {checkRun, warn} from '../run-checks';
-import {doubtsAboutOldRoster} from './old-roster';
+import {withJudgedRoster} from './old-roster';
 import {TourTable, tourEnding, tourIntroduction} from './sample-tour';
 import {definedFields} from '../../../host/json';
 import {tidy} from '../../../feedback/report/look';
@@ -52,7 +52,8 @@ type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
 export async function gradeCommand(
   named: string | undefined, options: GradeOptions,
 ): Promise<void> {
-  const setup = withPlanner(await withDownloadWarnings(setUp(named, options)));
+  const asked = withPlanner(await withDownloadWarnings(setUp(named, options)));
+  const setup = withJudgedRoster(asked, () => classGradesInFolder(asked.outFolder));
   await adviseOnFailure(journalFile(setup.outFolder), () => gradeAndLeave(setup, options));
 }
 
@@ -69,13 +70,12 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
   const before = shard === undefined ? readEarlierPoints(setup) : [];
-  const doubtsAboutRoster = doubtsAboutOldRoster(setup, () => classGradesInFolder(setup.outFolder));
   if (options.dryRun === true) {
-    warn(doubtsAboutRoster);
+    warn(setup.rosterDoubts ?? []);
     await tellDryRun(setup);
     await leave(0);
   }
-  const aboutTests = await checkRun(setup.run, options, doubtsAboutRoster);
+  const aboutTests = await checkRun(setup.run, options, setup.rosterDoubts);
   const tour = isTour ? new TourTable(submissions.map(({name}) => name)) : undefined;
   const graded = await runGrading(setup, tour);
   const classGrades = keepDownloadFindings(

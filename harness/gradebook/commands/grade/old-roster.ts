@@ -4,19 +4,19 @@
  * Read next: people/rosters/old-lines.ts; run-checks.ts, which stops the run.
  */
 import {labsWorthPoints} from '../../grading/run-line';
-import {doubtsAboutRoster} from '../../people/rosters/old-lines';
+import {judgeRoster} from '../../people/rosters/old-lines';
 import type {ClassGrades} from '../../points/class-grades';
 import type {Setup} from './grade-setup';
 
 /** @param readGrades is called only if the grading has a roster. */
-export function doubtsAboutOldRoster(
-  {submissions, run}: Setup, readGrades: () => ClassGrades | undefined,
-): readonly string[] {
+export function withJudgedRoster(setup: Setup, readGrades: () => ClassGrades | undefined): Setup {
+  const {run} = setup;
   const {missing, only} = run;
-  if (missing === undefined) return [];
+  if (missing === undefined) return setup;
   const grades = readGrades();
-  if (grades === undefined) return [];
-  const members = submissions.map(({uploads: _files, ...member}) => member);
-  return doubtsAboutRoster(
-    {submissions: members, missing, only, labs: labsWorthPoints(run)}, grades);
+  if (grades === undefined) return setup;
+  const submissions = setup.submissions.map(({uploads: _files, ...member}) => member);
+  const {doubts, repeated} =
+    judgeRoster({submissions, missing, only, labs: labsWorthPoints(run)}, grades);
+  return {...setup, rosterDoubts: doubts, run: {...run, repeated}};
 }

@@ -27,6 +27,7 @@ import {findGuessItems} from './guess-items';
 import {findLowScores} from './low-scores';
 import {findMoodleItems} from './moodle-items';
 import {findNamesakes} from './namesake-items';
+import {findOldLineItems} from './old-line-items';
 import {findOldTimeItems} from './old-time-items';
 import {findPunctualScores} from './punctual-scores';
 import {findUndatedWork} from './time-items';
@@ -45,6 +46,7 @@ export function findResultItems(grades: ClassGrades): readonly Item[] {
     ...findUndatedWork(grades),
     ...findLateByFiles(grades),
     ...findOldTimeItems(grades),
+    ...findOldLineItems(grades),
     ...findCanvasExtensions(grades),
     ...findPunctualScores(grades),
     ...findNamesakes(grades),

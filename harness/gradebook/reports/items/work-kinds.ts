@@ -128,6 +128,20 @@ export const WORK_KINDS = {
     example: 'The roster makes Ada two days late, and you grant her appeal with --at. Then you ' +
       'add a latecomer to the roster, and grade again. Ada keeps her 8 points.',
   },
+  'old-line': {
+    headline: 'a roster repeats an owner or an excuse that was changed',
+    withholds: 'nothing',
+    next: EXPLAIN,
+    explanation: 'Somebody gave an earlier roster again, in a copy of the course that lacked a ' +
+      'correction. The copies are merged now, and the correction still counts.',
+    choices: [
+      'If the earlier roster is right, give it again: course grade {lab} DOWNLOAD --roster FILE ' +
+        '--anyway.',
+    ],
+    confirmIf: 'the correction is right',
+    example: 'You correct the owner of "homework" from Ada to Ben. Your assistant has not ' +
+      'pulled that, and grades a latecomer with the old roster. Ben keeps the 8 points.',
+  },
   'other-attempt': {
     headline: 'another submission might count instead',
     withholds: 'students',

@@ -15,7 +15,8 @@ describe('a word for a student', () => {
   const adjust = (student: string, part: string, points?: string): Promise<string> =>
     printedBy(() => adjustPoints(trial.open(), {student, part, points, reason: 'demo'}));
   const adjustByList = (lines: string, part = '1'): Promise<string> =>
-    adjust(trial.write('list.csv', lines), part);
+    printedBy(() =>
+      adjustPoints(trial.open(), {student: trial.write('list.csv', lines), part, add: true}));
   const pointsInLab1 = (): string =>
     Object.values(trial.gradebook()).map(cells => cells.split(',')[0]).join();
 

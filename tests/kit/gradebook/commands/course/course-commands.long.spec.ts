@@ -117,12 +117,11 @@ describe('a course', () => {
       .to.match(/^WrongUse: .*line 2 \(no points\).* give it 0 points/);
   });
 
-  it('takes a list\'s reasons before its comments, and warns against giving it twice', async () => {
+  it('takes a list\'s reasons before its comments, and names the unread column', async () => {
     const list = trial.write('both.csv', 'id,points,comment,reason\ns100,1,Copied?,Oral check');
     expect(await adjust(list, '1')).to.include('the column "comment" (')
-      .and.include('would add the points again').and.include('Oral check')
-      .and.not.include('Copied?');
-    expect(await adjust(list, 'design')).to.include('"comment"').and.not.include('points again');
+      .and.include('Oral check').and.not.include('Copied?');
+    expect(await adjust(list, 'design')).to.include('"comment"');
   });
 
   for (const [words, said] of [

@@ -9,7 +9,7 @@ import {fullStatus} from '../../trials/status-text';
 import {printedBy} from '../../trials/trial-course';
 import type {TrialCourse} from '../../trials/trial-course';
 import {
-  gradeOfStudent, makeGradedTrial, readReviews, REASON, refusalOf, TrialSheet,
+  gradeOfStudent, makeGradedTrial, readReviews, refusalOf, TrialSheet,
 } from '../../trials/trial-sheet';
 
 describe('a list', () => {
@@ -33,22 +33,12 @@ describe('a list', () => {
     expect(trial.read('results/journal.jsonl')).to.equal(journal);
     await printedBy(() => undoInCourse(trial.open()));
     await adjust('s100,-1,demo');
-    await adjust('s100,-1,second demo');
-    expect(adjustmentsOf('s100')).to.deep.equal([-1, -1]);
+    expect(adjustmentsOf('s100')).to.deep.equal([-1]);
   });
 
-  it('gives its points again after a sheet has removed them', async () => {
-    for (let round = 0; round < 2; round++) {
-      await adjust('s100,-1,demo');
-      expect(adjustmentsOf('s100')).to.deep.equal([-1]);
-      await (await TrialSheet.write(trial)).set('s100', {adjustment: '', [REASON]: ''}).give();
-      expect(adjustmentsOf('s100')).to.equal(undefined);
-    }
-  });
-
-  it('always sets a column, and adds to it once', async () => {
+  it('sets a column to each new mark, and adds to it once', async () => {
     for (const points of ['2', '1', '2', '+2', '+2']) await adjust(`s100,${points},`, 'review');
-    expect(readReviews(trial)).to.deep.equal({s100: 4});
+    expect(readReviews(trial)).to.deep.equal({s100: 3});
   });
 
   it('has points as people and spreadsheets write them', async () => {

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {compactCourse} from '../../../../../harness/gradebook/commands/course/course-compact';
+import {mergeIntoCourse} from '../../../../../harness/gradebook/commands/course/course-grade';
 import {undoInCourse} from '../../../../../harness/gradebook/commands/course/course-undo';
 import {printedBy, tickOnEachLook, TrialCourse} from '../../trials/trial-course';
 
@@ -56,6 +57,26 @@ describe('a roster\'s owner or excuse that is given again', () => {
     await printedBy(() => undoInCourse(trial.open()));
     expect(await refuse('work,s101,')).to.equal('');
     expect(await give('work,s100,', {labs: '2', anyway: true})).not.to.include('bring back');
+  });
+
+  it('undoes no correction that its clone did not have yet', async () => {
+    await give('work,s100,');
+    const [home, clone] = [trial.folder, trial.at('clone')];
+    fs.cpSync(home, clone, {recursive: true});
+    const roster = trial.write('new.csv', 'file,id,excused\nwork,s101,\ns104,s104,1\n');
+    await trial.grade(1, 'class', {roster});
+    await trial.grade(1, 'class/work', {at: '2020-11-10 06:00'});
+    const corrected = trial.gradebook();
+    expect(corrected).to.include({s101: '8,,,8', s104: 'EX,,,EX'});
+    trial.folder = clone;
+    await give('work,s100,');
+    trial.folder = home;
+    expect(await printedBy(() => mergeIntoCourse(trial.open(), [clone])))
+      .to.include('the roster gives work to Ada')
+      .and.include('lab 1 counts, and the roster says no');
+    await printedBy(() => compactCourse(trial.open()));
+    expect(trial.gradebook()).to.deep.equal(corrected);
+    expect(await refuse('work,s100,')).to.include('earlier owners').and.include('earlier excuses');
   });
 
   it('stops at an earlier excuse, and at an earlier empty cell', async () => {

@@ -1,4 +1,4 @@
-/** The later of two rosters for one download counts, by whichever commands they came. */
+/** The later of two rosters for one download counts, unless it only repeats an earlier one. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -82,7 +82,8 @@ describe('the later roster', () => {
     const withId = (id: string) =>
       ({out, roster: trial.write('roster.csv', `file,id,name\notter,${id},Kim Lee`)});
     const grade = (lab: string) =>
-      printedBy(() => gradeCommand(trial.at('download'), {...withId('s17'), lab: [lab]}));
+      printedBy(() =>
+        gradeCommand(trial.at('download'), {...withId('s17'), lab: [lab], anyway: true}));
     try {
       trial.handIn('download/otter', 7);
       for (const lab of ['1', '2']) await grade(lab);
@@ -136,11 +137,12 @@ describe('the later roster', () => {
 
   for (const [place, Kind] of [['in', CourseStaff], ['without', PlainStaff]] as const) {
     for (const flaw of ['wrong members', 'wrong times'] as const) {
-      it(`overrules an unmerged copy's ${flaw} as a mere repeat, ${place} a course`, async () => {
+      it(`leaves an unmerged copy's ${flaw} as a mere repeat, ${place} a course`, async () => {
         const facts = makeFacts('folders');
         const oneDayLate = {...facts, settings: {...facts.settings, labs: dueOnDay(-2)}};
         const steps = [{}, {flaw, way: 'assistant'}, {}] as const;
-        expect(await listEarners(Kind, oneDayLate, steps)).to.equal('s100: 6');
+        expect(await listEarners(Kind, oneDayLate, steps))
+          .to.equal(flaw === 'wrong members' ? 's101: 6' : 's100: 5');
       });
     }
   }

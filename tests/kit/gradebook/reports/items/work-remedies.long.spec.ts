@@ -7,7 +7,9 @@ import {
 } from '../../../../../harness/gradebook/commands/course/course-adjust';
 import {confirmItems} from '../../../../../harness/gradebook/commands/course/course-confirm';
 import {excuseFromLabs} from '../../../../../harness/gradebook/commands/course/course-excuse';
-import {gradeCourse} from '../../../../../harness/gradebook/commands/course/course-grade';
+import {
+  gradeCourse, mergeIntoCourse,
+} from '../../../../../harness/gradebook/commands/course/course-grade';
 import {undoInCourse} from '../../../../../harness/gradebook/commands/course/course-undo';
 import {withdrawHandIn} from '../../../../../harness/gradebook/commands/course/course-withdraw';
 import {gradeClass} from '../../../../../harness/gradebook/grading/grade-class';
@@ -46,6 +48,11 @@ function gradeCleoByRoster(trial: TrialCourse, time: string) {
   trial.handIn('mail-9/s102', 9);
   const roster = trial.write('times.csv', `file,submitted_at\ns102,${time}\n`);
   return trial.grade(1, 'mail-9', {roster});
+}
+
+function gradeAsOwnedBy(trial: TrialCourse, id: string) {
+  trial.handIn('mail/work', 9);
+  return trial.grade(1, 'mail', {roster: trial.write('owners.csv', `file,id\nwork,${id}\n`)});
 }
 
 async function repeatOldRoster(trial: TrialCourse): Promise<void> {
@@ -195,6 +202,20 @@ describe('the remedies for work', () => {
         follow: trial => gradeCleoByRoster(trial, handedInOn(0)),
       },
     ],
+    'old-line': {
+      async raise(trial) {
+        await gradeAsOwnedBy(trial, 's102');
+        const [home, clone] = [trial.folder, trial.at('clone')];
+        fs.cpSync(home, clone, {recursive: true});
+        trial.folder = clone;
+        await gradeAsOwnedBy(trial, 's103');
+        trial.folder = home;
+        await gradeAsOwnedBy(trial, 's102');
+        mergeIntoCourse(trial.open(), [clone]);
+      },
+      advice: '--anyway',
+      follow: trial => gradeAsOwnedBy(trial, 's102'),
+    },
     'other-attempt': [
       {
         when: 'a time is corrected', raise: gradeCleoTwice, advice: 'If a time is wrong',
