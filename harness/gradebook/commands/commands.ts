@@ -139,6 +139,17 @@ function addGradeCommand(program: Command): void {
     .addHelpText('after', '\nTo grade lab 1: npx flotilla grade submissions/ --lab 1')
     .addHelpText('after', 'With npm: npm run grade -- submissions/ --out results/')
     .addHelpText('after', 'In a course folder, use: course grade');
+  addGradeMerge(grade);
+  grade.command('compact')
+    .description('shrink the journals (the records of grades) by removing outdated grades')
+    .argument('<folders...>', 'folders of results, or their journals', addNamed)
+    .action(lazily(() => require('./grade/grade-compact') as
+      typeof import('./grade/grade-compact'), 'gradeCompactCommand'));
+  addUndoCommands(grade);
+  addGradeReplay(grade);
+}
+
+function addGradeMerge(grade: Command): void {
   const merge = grade.command('merge')
     .description('merge the results of shards, or of runs over different labs')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
@@ -149,15 +160,8 @@ function addGradeCommand(program: Command): void {
     .option('--file-times', FILE_TIMES)
     .action(lazily(() =>
       require('./grade/grade-merge') as typeof import('./grade/grade-merge'), 'gradeMergeCommand'));
-  grade.command('compact')
-    .description('shrink the journals (the records of grades) by removing outdated grades')
-    .argument('<folders...>', 'folders of results, or their journals', addNamed)
-    .action(lazily(() => require('./grade/grade-compact') as
-      typeof import('./grade/grade-compact'), 'gradeCompactCommand'));
   addReportingOptions(merge)
     .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
-  addUndoCommands(grade);
-  addGradeReplay(grade);
 }
 
 /** A plain `npm start` is often the kit's first run, which has to compile the grader. */

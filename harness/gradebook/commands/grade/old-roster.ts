@@ -17,6 +17,6 @@ export function withJudgedRoster(setup: Setup, readGrades: () => ClassGrades | u
   if (grades === undefined) return setup;
   const submissions = setup.submissions.map(({uploads: _files, ...member}) => member);
   const {doubts, repeated} =
-    judgeRoster({submissions, missing, only, labs: labsWorthPoints(run)}, grades);
+    judgeRoster({at: run.act!.at, submissions, missing, only, labs: labsWorthPoints(run)}, grades);
   return {...setup, rosterDoubts: doubts, run: {...run, repeated}};
 }

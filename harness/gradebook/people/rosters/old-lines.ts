@@ -11,7 +11,6 @@ import {studentsOf} from '../../../grade/model/grade';
 import type {Student} from '../../../grade/model/grade';
 import type {HandIns} from '../../journal/hand-ins';
 import type {Member, PeopleLine} from '../../journal/journal';
-import {areSamePeople} from '../declared-teams';
 import {isForOneAssignment, platformNameIn} from '../identity-keys';
 import {naming} from '../name-list';
 import type {People} from '../people';
@@ -25,6 +24,8 @@ interface Known {
 }
 
 interface GradedRoster {
+  /** ISO 8601: when the grading began. */
+  readonly at: string;
   readonly submissions: readonly Member[];
   /** The lines for which the download has nothing. */
   readonly missing: readonly Member[];
@@ -54,14 +55,14 @@ export interface OverruledLine {
 }
 
 export function judgeRoster(
-  {submissions, missing, labs, only}: GradedRoster, known: Known,
+  {at, submissions, missing, labs, only}: GradedRoster, known: Known,
 ): JudgedRoster {
   const members = [
     ...submissions.map(({name, platformName, student, students, excused}) =>
       ({name, labs, ...definedFields({platformName, student, students, excused})})),
     ...missing.map(line => ({...line, labs, handedInNothing: true})),
   ];
-  const list: PeopleLine = {kind: 'people', schema: 4, at: new Date().toISOString(), members};
+  const list: PeopleLine = {kind: 'people', schema: 4, at, members};
   const repeated =
     {owners: findRepeatedOwners(members, known.people), excuses: findRepeatedExcuses(list, known)};
   return {doubts: doubtsAboutList(list, known, only), repeated};
@@ -86,11 +87,9 @@ export function listOverruledOwners(people: People): readonly OverruledLine[] {
       .map(lab => [`${lab} ${part.handIn.submission}`, {...part, lab}] as const)));
   return [...newest.values()].flatMap(({handIn: {submission, stated}, sighting, lab}) => {
     const {students = [], repeatsOwners} = stated;
-    if (repeatsOwners !== true || isDeepStrictEqual(students, sighting.students)) return [];
-    const named = findPeople(students, people);
+    if (repeatsOwners !== true || areSameStudents(students, sighting.students, people)) return [];
     const owners = people.register.peopleBehind(sighting);
-    if (areSamePeople(named, owners)) return [];
-    const detail = `the roster gives ${submission} to ${namePeople(named, people)}`;
+    const detail = `the roster gives ${submission} to ${nameStudents(students, people)}`;
     return owners.map(person => ({person, labs: [lab], detail, facts: [submission]}));
   });
 }
@@ -140,9 +139,8 @@ function listOldOwners(members: readonly Member[], people: People): readonly str
   const partsByName = Map.groupBy(people.sightings.parts, ({handIn}) => handIn.submission);
   const texts = members.flatMap(member => {
     const {name, labs = []} = member;
-    const named = findPeople(studentsOf(member), people);
-    // A student whom the journal does not know was no earlier owner.
-    if (named.length === 0 || named.length < studentsOf(member).length) return [];
+    const named = studentsOf(member);
+    if (named.length === 0) return [];
     // A name that a platform uses only once leads to its submission in any lab.
     const platformName = member.platformName ?? platformNameIn(name);
     const isForAnyLab = platformName !== undefined && isForOneAssignment(platformName);
@@ -151,14 +149,13 @@ function listOldOwners(members: readonly Member[], people: People): readonly str
     const ownLabs = isForAnyLab ? parts.flatMap(({handIn}) => handIn.assignment) : labs;
     return ownLabs.flatMap(lab => {
       const newest = parts.findLast(({handIn}) => handIn.assignment.includes(lab));
-      const owners = findPeople(newest?.sighting.students ?? [], people);
-      if (owners.length === 0 || areSamePeople(owners, named)) return [];
+      const owners = newest?.sighting.students ?? [];
+      if (owners.length === 0 || areSameStudents(owners, named, people)) return [];
       const isOld = people.sightings.listClaims(name).some(claim =>
         (claim.digest !== undefined || claim.isCorrection === true) &&
-        claim.labs?.includes(lab) !== false &&
-        areSamePeople(findPeople(claim.students, people), named));
+        claim.labs?.includes(lab) !== false && areSameStudents(claim.students, named, people));
       if (!isOld) return [];
-      return `${name} from ${namePeople(owners, people)} back to ${namePeople(named, people)}`;
+      return `${name} from ${nameStudents(owners, people)} back to ${nameStudents(named, people)}`;
     });
   });
   return [...new Set(texts)];
@@ -174,7 +171,8 @@ function listOldExcuses(list: PeopleLine, {people, journal}: Known): readonly st
       .map(excuses => describeExcuse(excuses.get(person)!));
     const said = describeExcuse(labs);
     if (history.at(-1) === said || !history.includes(said)) return [];
-    return `${namePeople([person], people)} from ${history.at(-1)} back to ${said}`;
+    const label = studentLabel(person, people.namesOf(person));
+    return `${label} from ${history.at(-1)} back to ${said}`;
   });
 }
 
@@ -182,6 +180,16 @@ function listOldExcuses(list: PeopleLine, {people, journal}: Known): readonly st
 function findPeople(students: readonly Student[], {register}: People): readonly Person[] {
   if (students.length === 0) return [];
   return register.peopleBehind({submission: '', students, isAbsent: true});
+}
+
+/** The register loses a student whose only submission a correction has given away. */
+function areSameStudents(
+  some: readonly Student[], others: readonly Student[], people: People,
+): boolean {
+  const identify = (students: readonly Student[]): ReadonlySet<Person | string | undefined> =>
+    new Set(students.map(student => findPeople([student], people)[0] ??
+      (student.id ?? student.email ?? student.name ?? student.canvasId)?.toLowerCase()));
+  return identify(some).symmetricDifference(identify(others)).size === 0;
 }
 
 function namesOnlyStrangers(member: Member, people: People): boolean {
@@ -195,6 +203,8 @@ function describeExcuse(labs: readonly number[]): string {
   return `${numbers.length === 1 ? 'lab' : 'labs'} ${numbers.join(' ')}`;
 }
 
-function namePeople(named: readonly Person[], people: People): string {
-  return named.map(person => studentLabel(person, people.namesOf(person))).join(' + ');
+function nameStudents(students: readonly Student[], people: People): string {
+  return students
+    .map(student => studentLabel(findPeople([student], people)[0] ?? {student}, []))
+    .join(' + ');
 }

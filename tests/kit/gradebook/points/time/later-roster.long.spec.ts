@@ -105,7 +105,7 @@ describe('the later roster', () => {
       trial.handIn('download/otter', 7);
       await printedBy(() => gradeCommand(trial.at('download'), withId('s17')));
       await printedBy(() => gradeMergeCommand([out], withId('s71')));
-      await printedBy(() => gradeCommand(trial.at('download'), withId('s17')));
+      await printedBy(() => gradeCommand(trial.at('download'), {...withId('s17'), anyway: true}));
       expect(classGradesInFolder(out)?.grades.map(({student}) => student?.id))
         .to.deep.equal(['s17']);
     } finally {
