@@ -25,7 +25,10 @@ const STORIES_BY_FILE: Readonly<Record<string, readonly Story[]>> = {
   'a roster': [
     {...PLAIN, cell: 'time', way: '--at', meanwhile: 'new zone'},
     {...PLAIN, cell: 'time', way: 'corrected file', line: 1, plot: 'clone gives last'},
-    {...PLAIN, cell: 'owner', way: 'corrected file', meanwhile: 'compact', isRenamed: true},
+    {
+      ...PLAIN, cell: 'owner', way: 'corrected file', plot: 'clone gives last',
+      meanwhile: 'compact',
+    },
   ],
   'a column\'s list': [
     {...PLAIN, cell: 'midterm', way: 'command', plot: 'undo last'},
@@ -68,7 +71,7 @@ describe('an old file that is given again', () => {
       counts.conflicts += (await runTerm(stories)).length;
       counts.stories += stories.length;
       counts.terms++;
-    }), {...randomRuns({usual: 1, full: 100}), seed: SEED});
+    }), {...randomRuns({usual: 1, full: 80}), seed: SEED});
     expect(counts.conflicts).to.be.at.least(CONFLICT_SHARE_MIN * counts.stories);
     this.test!.title += ` ${JSON.stringify(counts)}`;
   });

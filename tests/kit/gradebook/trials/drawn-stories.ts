@@ -43,8 +43,6 @@ const story: fc.Arbitrary<Story> = fc
       'plain', 'plain', 'undo first', 'undo last', 'clone gives first', 'clone gives last'),
     hasFurtherStudent: fc.boolean(),
     isRenamed: fc.boolean(),
-  }))
-  // After a merge, the last roster says whose a submission is, even if it is the old one.
-  .filter(({cell, plot}) => cell !== 'owner' || plot !== 'clone gives last');
+  }));
 
 export const storyTerms = fc.array(story, {minLength: 5, maxLength: 9, size: 'max'});

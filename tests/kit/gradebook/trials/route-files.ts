@@ -15,6 +15,8 @@ import type {TrialCourse} from './trial-course';
 
 type Version = Pick<Step, 'download' | 'flaw'>;
 
+const SECOND_MS = 1000;
+
 export function makePolicy(settings: Settings): object {
   const {extension} = settings;
   const labs = settings.labs.map(({worth, dueDay}, n) => {
@@ -65,11 +67,15 @@ async function makeFiles(
   return [[`${name}_pushed_${time}Z.tgz`, state === 'unreadable' ? 'no archive' : archive]];
 }
 
-export function writeRoster(trial: TrialCourse, {download, flaw}: Version): string {
+/** @param earlier are the steps before this one. */
+export function writeRoster(
+  trial: TrialCourse, {download, flaw}: Version, earlier: readonly Version[],
+): string {
+  const shiftMs = restoresTimes(download, earlier) ? SECOND_MS : 0;
   const hasTimes = download.platform === 'folders' || download.hasTimedRoster === true;
   const lines = download.entries.flatMap(({name, members, attempts}) => {
     const at = listPresent(attempts, flaw).at(-1)!.at + (flaw === 'wrong times' ? -2 * DAY : 0);
-    const time = hasTimes ? dateAt(at).toISOString() : '';
+    const time = hasTimes ? new Date(dateAt(at).getTime() + shiftMs).toISOString() : '';
     const ids = flaw === 'wrong members' ? members.map(nextStudent) : members;
     return ids.map(id => ({name, id, time}));
   });
@@ -79,6 +85,12 @@ export function writeRoster(trial: TrialCourse, {download, flaw}: Version): stri
     ...lines.map(({name, id, time}) => `${name},${id},${time}`),
     ...idle.map(id => `,${id},`),
   ].join('\n'));
+}
+
+/** A roster cannot repeat a time that was changed since, so staff then move it by a second. */
+function restoresTimes(download: Download, earlier: readonly Version[]): boolean {
+  const [first, ...later] = earlier.filter(step => step.download === download);
+  return first?.flaw !== 'wrong times' && later.at(-1)?.flaw === 'wrong times';
 }
 
 function nextStudent(id: string): string {

@@ -44,6 +44,7 @@ interface Request {
   readonly labs: readonly number[];
   readonly roster: string;
   readonly shard?: string;
+  readonly anyway?: true;
 }
 
 /** Lets whole commands run in this process, until `sinon.restore()`. */
@@ -77,6 +78,7 @@ export abstract class Staff {
   protected readonly trial = new TrialCourse({columns: {talk: {points: 10}}});
   readonly home = this.trial.folder;
   private readonly copies: string[] = [];
+  private hasCopyWithWrongMembers = false;
 
   constructor(protected readonly facts: Facts) {
     const lines = facts.exam.map(({name, points}) => `${name},${points},${EXAM_POINTS}`);
@@ -89,6 +91,7 @@ export abstract class Staff {
     for (const [n, step] of steps.entries()) {
       const settings = {...this.facts.settings, ...step.draft};
       this.edit(settings);
+      if (this.mayRepeatOwners(steps.slice(0, n))) await this.mergeCopies();
       await this.take(step, steps.slice(0, n));
       if (step.catchesUp) await this.catchUp(settings);
     }
@@ -115,10 +118,10 @@ export abstract class Staff {
     return printedBy(command);
   }
 
-  protected async take(step: Step, _earlier: readonly Step[]): Promise<void> {
+  protected async take(step: Step, earlier: readonly Step[]): Promise<void> {
     const {download: {name, labs}, flaw, way, isReversed} = step;
     const download = await writeDownload(this.trial, step);
-    const request = {download, labs, roster: writeRoster(this.trial, step)};
+    const request = {download, labs, ...this.giveRoster(step, earlier)};
     const words = `grade ${name} (flaw: ${flaw})`;
     if (way === 'shards') {
       for (const shard of isReversed ? ['2/2', '1/2'] : ['1/2', '2/2']) {
@@ -129,13 +132,30 @@ export abstract class Staff {
       const copy = this.trial.at(`copy-${this.diary.length}`);
       fs.cpSync(this.home, copy, {recursive: true});
       await this.run(`${words} in ${path.basename(copy)}`, () => this.grade(copy, request));
+      this.hasCopyWithWrongMembers ||= flaw === 'wrong members';
       this.copies[isReversed ? 'unshift' : 'push'](copy);
     } else {
       await this.run(words, () => this.grade(this.home, request));
     }
   }
 
-  protected async catchUp(_settings: Settings): Promise<void> {
+  /** Once a roster has had wrong members, a later one may bring back earlier owners. */
+  protected giveRoster(step: Step, earlier: readonly Step[]): Pick<Request, 'roster' | 'anyway'> {
+    const anyway = earlier.some(({flaw}) => flaw === 'wrong members');
+    return {roster: writeRoster(this.trial, step, earlier), ...anyway && {anyway}};
+  }
+
+  protected catchUp(_settings: Settings): Promise<void> {
+    return this.mergeCopies();
+  }
+
+  /** A line that repeats the folder's own owners does nothing, so it cannot correct a copy. */
+  private mayRepeatOwners(earlier: readonly Step[]): boolean {
+    return this.hasCopyWithWrongMembers && earlier.some(({flaw}) => flaw !== 'wrong members');
+  }
+
+  private async mergeCopies(): Promise<void> {
+    this.hasCopyWithWrongMembers = false;
     for (const copy of this.copies.splice(0)) {
       await this.run(`merge ${path.basename(copy)}`, () => this.merge([copy]));
     }
@@ -230,7 +250,7 @@ export class PlainStaff extends Staff {
   protected override async take(step: Step, earlier: readonly Step[]): Promise<void> {
     if (!this.mergesRoster(step, earlier)) return super.take(step, earlier);
     const {name, labs} = step.download;
-    const options = {roster: writeRoster(this.trial, step), lab: labs.map(String)};
+    const options = {...this.giveRoster(step, earlier), lab: labs.map(String)};
     await this.run(`merge the roster of ${name} (flaw: ${step.flaw})`, () =>
       this.merge([], options));
   }
