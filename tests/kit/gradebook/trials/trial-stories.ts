@@ -84,7 +84,8 @@ export class StoryStaff {
 
   private async workApart(story: Story, file: GivenFile, line: Line): Promise<void> {
     const {home, office} = this;
-    const [ours, theirs] = [home.desk.course, path.join(office.root, `clone-${this.lineCount}`)];
+    const ours = home.desk.course;
+    const theirs = path.join(office.root, `clone-${office.diary.length}`);
     git(ours, 'init', '-q');
     commitAll(ours);
     git(ours, 'clone', '-q', '.', theirs);
