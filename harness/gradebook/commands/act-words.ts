@@ -74,7 +74,9 @@ function confirmationInWords(codes: readonly string[], items: readonly Confirmed
     const {kind, lab} = own[0]!;
     const students = [...new Set(own.flatMap(({who}) => who.map(whoInWords)))];
     const whose = students.length > 2 ? counted(students.length, 'student') : students.join(', ');
-    return `"${kind}"${lab === undefined ? '' : ` in lab ${lab}`}${whose && ` for ${whose}`}`;
+    // A match by an id in the file name is stored under this kind too.
+    const what = kind === 'matched by name alone' ? 'matched by a guess' : kind;
+    return `"${what}"${lab === undefined ? '' : ` in lab ${lab}`}${whose && ` for ${whose}`}`;
   });
   return `Confirmed ${codes.length === 0 ? '' : `${codes.join(', ')}: `}${parts.join('; ')}`;
 }

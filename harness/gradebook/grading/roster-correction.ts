@@ -73,7 +73,8 @@ function readForStored(
     withRoster(stored, roster, CourseClock.of(policy), makeDueDateLister(policy, labs));
   const dueRules = computedOnce(() => knownDueDates(handIns, run, people));
   refuseDistantTimes(listed.yearless, {submissions: listed.submissions, labs}, (submission, lab) =>
-    dueDateAlone(submission, lab, {labs: [], policy, dueFor: dueRules()(submission)}));
+    dueDateAlone(submission, lab, {labs: [], policy, dueFor: dueRules()(submission)}),
+  ({name}) => handIns.of(name));
   return listed;
 }
 

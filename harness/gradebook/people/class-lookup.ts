@@ -14,10 +14,11 @@ import type {Ranks} from './student-index';
 export interface ClassMatch {
   readonly students: readonly Student[];
   readonly isSuggested: boolean;
+  readonly isByIdWord?: true;
 }
 
 const JOINED_NAMES: Ranks = [['joined name', 'joined mailbox']];
-const GROUP_SIGN = /\s*[+&,]\s*/;
+export const GROUP_SIGN = /\s*[+&,]\s*/;
 
 /** A group may hand in as 's17+s18'. Ids may contain the later separators themselves. */
 export const SEPARATORS = [GROUP_SIGN, /[\s_]+/, /-/];

@@ -54,6 +54,8 @@ export interface Sighting {
   readonly isAbsent: boolean;
   /** True if only a similar name suggests these students. */
   readonly isSuggested?: boolean;
+  /** True if that suggestion comes from an id among the words of the name. */
+  readonly isByIdWord?: true;
   /** True if only another lab's list gives these students to the submission's name. */
   readonly isCarriedOver?: boolean;
   /** Staff have confirmed the students. In a dispute, two clones have confirmed different ones. */
@@ -101,7 +103,8 @@ export interface RunMember extends Member {
   readonly isSearchedForId?: true;
 }
 
-export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver' | 'confirmed'>;
+export type Owners =
+  Pick<Sighting, 'students' | 'isSuggested' | 'isByIdWord' | 'isCarriedOver' | 'confirmed'>;
 
 /** Kits before 0.9.0 called such a copy by its whole file name: 'leekim_LATE_4102_9001_work'. */
 const COPY_AS_NAME = /^(.+?)_(?:LATE_)?(\d+)_\d{3,}_/;
@@ -204,10 +207,12 @@ export class Sightings {
 
   private sightingFrom(
     {submission, platformName: stated, isAbsent, labs = []}: Mention,
-    {students, isSuggested = false, isCarriedOver = false, confirmed}: Owners,
+    {students, isSuggested = false, isByIdWord, isCarriedOver = false, confirmed}: Owners,
   ): Sighting {
-    const sighting =
-      {submission, students, isAbsent, isSuggested, isCarriedOver, ...confirmed && {confirmed}};
+    const sighting = {
+      submission, students, isAbsent, isSuggested, isCarriedOver,
+      ...isByIdWord && {isByIdWord}, ...confirmed && {confirmed},
+    };
     // The platform's name would lead to one side of a dispute.
     if (stated === undefined || confirmed === 'disputed') return sighting;
     const platformName = this.names.settle(stated, submission);

@@ -12,11 +12,13 @@ import type {People} from '../../people/people';
 import type {Person} from '../../people/register';
 import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
+import {computedOnce} from '../../../system/computed-once';
 import {counted} from '../../../world/text-layout';
 import {Refused, takenOrRefused} from '../../../grade/intake/submission';
 import type {Submission, Taken} from '../../../grade/intake/submission';
 import {lastMomentMs} from '../../model/due-day';
-import {belongsToLab} from '../../../grade/model/lab-files';
+import {belongsToLab, labFilesOf} from '../../../grade/model/lab-files';
+import type {LabFiles} from '../../../grade/model/found';
 import {lateRuleInWords} from '../../../grade/model/late-rule';
 import {momentInWords} from '../../model/lateness';
 import {dueDatesIn} from '../../../grade/model/policy';
@@ -31,6 +33,7 @@ interface Arrival {
   readonly submission: Submission;
   readonly taken: Taken;
   owners(): readonly Person[];
+  labFiles(): Readonly<Record<string, LabFiles>>;
   /** The labs for which the same files were handed in before. */
   readonly knownLabs: readonly number[];
 }
@@ -59,6 +62,7 @@ export async function doubtsAboutDownload(
     const same = earlier.filter(({digest}) => digest === taken.digest);
     arrivals.push({
       submission, taken, owners: () => people().ownersBehind(line.members[position]!, line),
+      labFiles: computedOnce(() => labFilesOf(taken)),
       knownLabs: same.flatMap(({assignment}) => assignment),
     });
   }
@@ -98,21 +102,37 @@ function notBegun(lab: Lab, {arrivals, run}: Download): string | undefined {
     `${arrivals.length} submissions.`;
 }
 
-/** A download has the work of earlier labs too, so the last lab that fits is named. */
+/**
+ * A download has the work of earlier labs too, so the last lab that fits is named. Work on the labs
+ * after it counts as well, because students choose different electives.
+ */
 function laterLab(lab: Lab, {arrivals, people, run}: Download): string | undefined {
   if (arrivals.length < 2) return undefined;
   const done = whoHandedIn(lab, people());
   const replacing = arrivals.filter(({owners, knownLabs}) =>
     !knownLabs.includes(lab.number) && owners().some(owner => done.has(owner)));
+  const ahead = new Set<Arrival>();
   for (const later of allLabs().filter(({number}) => number > lab.number).toReversed()) {
     if (run.labs.includes(later) || whoHandedIn(later, people()).size > 0) continue;
-    const ahead = replacing.filter(arrival => hasBegun(later, arrival));
-    const aheadOwners = ahead.flatMap(({owners}) => owners());
-    if (ahead.length < 2 || !isMost(aheadOwners, [...done])) continue;
-    return `This looks like the download of lab ${later.number}: ${ahead.length} submissions ` +
-      `have work on it, and would replace those of lab ${lab.number}.`;
+    const working = replacing.filter(arrival =>
+      hasBegun(later, arrival) && !wasHandedInWith(lab, later, arrival, people()));
+    for (const arrival of working) ahead.add(arrival);
+    const aheadOwners = [...ahead].flatMap(({owners}) => owners());
+    if (ahead.size < 2 || !isMost(aheadOwners, [...done])) continue;
+    const where = working.length === ahead.size ? 'it' : 'it or on a later lab';
+    return `This looks like the download of lab ${later.number}: ${ahead.size} submissions ` +
+      `have work on ${where}, and would replace those of lab ${lab.number}.`;
   }
   return undefined;
+}
+
+/** Tells whether its students have handed in the same work on the later lab for this lab before. */
+function wasHandedInWith(lab: Lab, later: Lab, arrival: Arrival, {owners}: People): boolean {
+  const findDigest = (byLab: Readonly<Record<string, LabFiles>>): string | undefined =>
+    byLab[later.number]?.ownDigest ?? byLab[later.number]?.digest;
+  const digest = findDigest(arrival.labFiles());
+  return owners.entries().some(([{asked, labFiles}, own]) => findDigest(labFiles) === digest &&
+    asked.includes(lab.number) && arrival.owners().some(owner => own.includes(owner)));
 }
 
 /** After a lab's first grading, a download of latecomers is to be expected. */

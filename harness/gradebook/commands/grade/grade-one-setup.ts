@@ -85,7 +85,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const renamed = policyNames.rename(withOwnNames(asked, [submission]));
   const policy = withDueDate(renamed, numbers, {...facts, name: submission.name});
   refuseDistantTimes(yearless ?? [], {submissions: [submission], labs: numbers},
-    (dated, lab) => dueDateAlone(dated, lab, {labs, policy}));
+    (dated, lab) => dueDateAlone(dated, lab, {labs, policy}), () => []);
   if (options.fileTimes !== true) refuseFileTimes(submission, labs, policy);
   const dates = labs.flatMap(({number: lab}) => {
     const dueAt = dueDateAlone(submission, lab, {labs, policy});

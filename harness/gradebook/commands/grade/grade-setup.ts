@@ -40,6 +40,8 @@ import {definedFields} from '../../../host/json';
 import {wholeNumber} from '../../../cli/options';
 import {notesOnCopies, whoIsWho} from '../../people/who-is-who';
 import type {TimeFlags} from './required-times';
+import {foreseeRun} from '../course/coming-run';
+import {computedOnce} from '../../../system/computed-once';
 import {makeDeadlineFinder} from './own-deadlines';
 import {refuseResultsInClass} from './results-folder';
 import {sandboxAsked} from '../sandbox-options';
@@ -132,9 +134,10 @@ export function setUp(
 ): Setup {
   const setup = readSetup(named, given, course);
   const {submissions, run, yearless = []} = setup;
+  const foresee = computedOnce(() => foreseeRun(setup, course?.classList ?? []));
   refuseDistantTimes([...yearless, ...course?.yearless ?? []],
     {submissions, labs: run.labs.map(({number}) => number)},
-    makeDeadlineFinder(setup, course?.classList ?? []));
+    makeDeadlineFinder(setup, foresee), ({name}) => foresee().handIns.of(name));
   return setup;
 }
 

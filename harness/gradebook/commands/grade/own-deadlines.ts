@@ -6,18 +6,17 @@
  */
 import type {Submission} from '../../../grade/intake/submission';
 import {computedOnce} from '../../../system/computed-once';
-import type {Member} from '../../journal/journal';
 import {knownDueDates} from '../../points/class-grades';
 import {dueDateAlone} from '../../points/grade-alone';
-import {foreseeRun} from '../course/coming-run';
+import type {ComingRun} from '../course/coming-run';
 import type {Setup} from './grade-setup';
 
 export function makeDeadlineFinder(
-  setup: Setup, classList: readonly Member[],
+  setup: Setup, foresee: () => ComingRun,
 ): (submission: Submission, lab: number) => string | undefined {
   const {labs, policy} = setup.run;
   const dueRules = computedOnce(() => {
-    const {handIns, line} = foreseeRun(setup, classList);
+    const {handIns, line} = foresee();
     const findRules = knownDueDates(handIns, line);
     return new Map(line.members.map(member => [member.name, findRules(member)]));
   });

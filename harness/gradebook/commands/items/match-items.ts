@@ -19,11 +19,6 @@ import {
   confirmableItem, describeHandIn, describeOwners, listingItem, withCause,
 } from '../../reports/items/make';
 
-const OPENINGS: Readonly<Record<MatchKind, string>> = {
-  'by name alone': 'Matched by name alone',
-  'by another lab': 'The same students as under these names in another lab',
-};
-
 /** A name alone is only a suggestion, so the instructor gets to see each match. */
 export function notesOnSuggestions(
   grades: ClassGrades, names: ReadonlySet<string>,
@@ -31,11 +26,13 @@ export function notesOnSuggestions(
   const newest = new Map(grades.people.parts.map(part => [part.handIn.submission, part]));
   const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
   const carriedOver = graded.filter(part => isMatched('by another lab', part));
-  const matches = graded.filter(part => isMatched('by name alone', part))
-    .map(part => `  ${part.handIn.submission}: ${listOwners(part)}`);
+  const guessed = graded.filter(part => isMatched('by name alone', part));
+  const matches = guessed.map(part => `  ${part.handIn.submission}: ${listOwners(part)}`);
   return [
-    ...naming(withRemedy('by another lab', grades), carriedOver.map(one => one.handIn.submission)),
-    ...matches.length === 0 ? [] : [`${withRemedy('by name alone', grades)}:`, ...matches],
+    ...naming(withRemedy(describeMatches('by another lab', carriedOver), grades),
+      carriedOver.map(one => one.handIn.submission)),
+    ...matches.length === 0 ? []
+      : [`${withRemedy(describeMatches('by name alone', guessed), grades)}:`, ...matches],
   ];
 }
 
@@ -53,8 +50,9 @@ function findUnsureMatches(grades: ClassGrades): readonly Item[] {
       return describeOwners(part.handIn, grades)
         .map(owner => ({...owner, shown, detail: `handed in as "${submission}"`}));
     });
+    const opening = describeMatches(how, parts);
     const items =
-      withCause(listingItem(withRemedy(how, grades), subjects, 'guessed-owner'), OPENINGS[how]);
+      withCause(listingItem(withRemedy(opening, grades), subjects, 'guessed-owner'), opening);
     if (!canConfirm(grades)) return items;
     const open = findOpen(describeFormerDoubt(matches, people), grades) && findOpen(doubt, grades);
     return confirmableItem(items[0]!,
@@ -76,7 +74,14 @@ function listOwners({owners}: TeamPart): string {
   return owners.map(owner => studentLabel(owner, [])).join(', ');
 }
 
-function withRemedy(how: MatchKind, grades: ClassGrades): string {
+function describeMatches(how: MatchKind, parts: readonly TeamPart[]): string {
+  if (how === 'by another lab') return 'The same students as under these names in another lab';
+  const ways = parts.map(({sighting}) =>
+    (sighting.isByIdWord === true ? 'by an id in the file name' : 'by name alone'));
+  return `Matched ${[...new Set(ways)].sort().join(', or ')}`;
+}
+
+function withRemedy(opening: string, grades: ClassGrades): string {
   const options = listOwnerOptions(grades);
-  return `${OPENINGS[how]} (to name the students yourself, grade again with ${options})`;
+  return `${opening} (to name the students yourself, grade again with ${options})`;
 }

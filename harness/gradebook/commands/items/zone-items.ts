@@ -36,15 +36,18 @@ export function findZoneItems(grades: ClassGrades): readonly Item[] {
 function findUnclearZone(policy: Policy): readonly Item[] {
   const {timeZone = 'UTC'} = policy;
   if (isClearZoneName(timeZone)) return [];
-  const readAs = findOppositeOffset(timeZone) ??
-    new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
+  const offset = findOppositeOffset(timeZone);
+  const readAs = offset ?? new Intl.DateTimeFormat('en', {timeZone}).resolvedOptions().timeZone;
+  const choice = offset === undefined ? `, such as ${suggestZone(timeZone)}`
+    : ` at ${offset} to keep your times, or one at UTC${timeZone.slice('Etc/GMT'.length)} if you ` +
+      'meant that';
   const dated = [policy, ...Object.values(policy.sections ?? {})]
     .flatMap(({labs}) => Object.keys(labs).map(Number))
     .filter(lab => dueDatesIn(policy, lab).length > 0);
   return [{
     text: `The timeZone "${timeZone}" in course.json is read as ${readAs}, which may not be ` +
       'what you meant',
-    remedy: `Write an area and a city, such as ${suggestZone(timeZone)}, and run: course report`,
+    remedy: `Write an area and a city${choice}, and run: course report`,
     kind: 'settings', about: [], quotesNobody: true,
     labs: dated.length === 0 ? ALL_LABS : joinLabs([dated]),
   }];

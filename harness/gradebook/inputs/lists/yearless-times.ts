@@ -3,12 +3,15 @@
  *
  * The year is the one that puts the time nearest to the lab's due date.
  * Promises: staff are asked for the year if the lab has no due date, or the time would be in the
- * future, or over 60 days from the student's deadline.
+ * future, or over 60 days from the student's deadline. A time that her work has or had is not
+ * measured against her deadline again.
  * Read next: moments.ts; people/rosters/roster.ts.
  */
 import type {Submission} from '../../../grade/intake/submission';
 import {dueDatesIn} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
+import type {HandIn} from '../../journal/hand-ins';
+import {findGivenTime} from '../../journal/old-times';
 import {readDay} from '../../model/calendar-days';
 import type {CourseClock} from '../../model/course-clock';
 import {momentInWords} from '../../model/lateness';
@@ -29,6 +32,8 @@ interface Calendar {
   readonly clock: CourseClock | undefined;
   /** The due dates of the labs that the time is for. */
   readonly dueDates: readonly string[];
+  /** It is absent if the time is for all labs of the command. */
+  readonly lab?: string | undefined;
 }
 
 const DAYS_FROM_DEADLINE_MAX = 60;
@@ -51,8 +56,10 @@ export function isYearless(text: string): boolean {
 }
 
 /** @param cell must pass `isYearless`. @throws ListMistake */
-export function readYearless(cell: TimeCell, {clock, dueDates}: Calendar): YearlessTime {
-  if (dueDates.length === 0) askForYear(cell, 'the lab has no due date');
+export function readYearless(cell: TimeCell, {clock, dueDates, lab}: Calendar): YearlessTime {
+  if (dueDates.length === 0) {
+    askForYear(cell, `${lab === undefined ? 'the lab' : `lab ${lab}`} has no due date`);
+  }
   const [moment, ...others] = new Set(dueDates.map(due => findNearest(cell, due, clock)));
   if (others.length > 0) askForYear(cell, 'the due dates suggest different years');
   if (moment === undefined) askForYear(cell, 'no year near the due date has that day');
@@ -85,6 +92,7 @@ export function refuseDistantTimes(
   times: readonly YearlessTime[],
   {submissions, labs}: {submissions: readonly Submission[]; labs: readonly number[]},
   findDeadline: (submission: Submission, lab: number) => string | undefined,
+  listStored: (submission: Submission) => readonly HandIn[],
 ): void {
   for (const time of times) {
     const {moment, lab} = time;
@@ -92,6 +100,9 @@ export function refuseDistantTimes(
     for (const submission of submissions.filter(dated => hasTime(dated, time))) {
       const deadlines = ownLabs.flatMap(own => findDeadline(submission, own) ?? []);
       if (deadlines.some(due => daysApart(moment, due) <= DAYS_FROM_DEADLINE_MAX)) continue;
+      const given = listStored(submission)
+        .flatMap(handIn => ownLabs.flatMap(own => findGivenTime(handIn, own) ?? []));
+      if (given.some(other => daysApart(moment, other) === 0)) continue;
       if (deadlines.length === 0) askForYear(time, `${submission.name} has no due date`);
       askForYear(time, `${momentInWords(moment)} is over ${DAYS_FROM_DEADLINE_MAX} days from the ` +
         `deadline of ${submission.name}`);

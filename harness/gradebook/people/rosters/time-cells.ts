@@ -34,7 +34,7 @@ export function readTimeCells(
     const cell = {place: `${file}:${row.line}: ${title}`, text: row.cells[at] ?? ''};
     if (!isYearless(cell.text)) return cell;
     if (listDueDates === undefined) return {...cell, text: ''};
-    const time = readYearless(cell, {clock, dueDates: listDueDates(lab)});
+    const time = readYearless(cell, {clock, dueDates: listDueDates(lab), lab});
     yearless.push({...time, lab});
     return {...cell, text: time.moment};
   });

@@ -43,7 +43,7 @@ for (const [platform, folderOf] of Object.entries({
     it('stays hers after a namesake, a new id and compact, until an undo', async () => {
       await confirm();
       expect(courseHistory(trial.open()).at(-1)).to.include(
-        '"matched by name alone" in lab 1 for').and.include('Kim Lee (s1)');
+        '"matched by a guess" in lab 1 for').and.include('Kim Lee (s1)');
       trial.listClass(NAMESAKE, KIM.replace('s1', 's9'), ADA);
       await trial.report();
       await printedBy(() => compactCourse(trial.open()));

@@ -47,6 +47,21 @@ describe('a time from SpeedGrader', () => {
     expect(() => correct('Feb 1 at 2pm')).to.throw('over 60 days');
   });
 
+  it('may be given again after her deadline has moved far away', async () => {
+    await give('Nov 12 at 2pm');
+    trial.edit({students: {s100: {labs: {1: {extraDays: 90}}}}});
+    trial.handIn('lab/s101', 7);
+    await give('Nov 12 at 2pm');
+    expect(trial.gradebook()['s101']).to.match(/^7,/);
+    expect(await give('Nov 13 at 2pm').catch(String)).to.include('over 60 days');
+  });
+
+  it('names the lab that has no due date', async () => {
+    trial.edit({labs: {1: {points: 10, due: '2020-11-10 12:00'}, 2: {points: 10}}});
+    const roster = trial.write('times.csv', 'file,submitted_at_2\ns100,Nov 20 at 2pm\n');
+    expect(await trial.grade(1, 'lab', {roster}).catch(String)).to.include('lab 2 has no due date');
+  });
+
   it('must be within 60 days of her own deadline', async () => {
     expect(await give('Feb 1 at 2pm').catch(String))
       .to.include('1 February 2021, 14:00 UTC+01:00 is over 60 days from the deadline of s100');
@@ -79,9 +94,11 @@ describe('files with an id among the words of their names', () => {
     const status = trial.readStatus();
     expect(status).to.include('Kim Lee (20260001): handed in as "KimLee-20260001"')
       .and.include('Lab 1: not ready to upload');
-    const [, code] = /by name alone.*?course confirm (\w{6})/.exec(status)!;
-    await printedBy(() => confirmItems(trial.open(), [code!]));
-    expect(trial.readStatus()).not.to.include('by name alone');
+    const [, code] = /by an id in the file name.*?course confirm (\w{6})/.exec(status)!;
+    const printed = await printedBy(() => confirmItems(trial.open(), [code!]));
+    expect(status + printed).not.to.include('name alone');
+    expect(trial.read(JOURNAL)).to.include('"matched by name alone"');
+    expect(trial.readStatus()).not.to.include('by an id');
     expect(trial.listTotals(...IDS)).to.deep.equal([8, 7, 6]);
   });
 
@@ -106,13 +123,12 @@ describe('a second download of whole skeletons', () => {
   beforeEach(() => void (trial = new TrialCourse({late: {}})));
   afterEach(() => trial.remove());
 
-  function handIn(download: string, files: readonly string[]): Promise<string> {
-    for (const id of ['s100', 's101']) {
+  function handIn(download: string, files: readonly string[], others = files): Promise<string> {
+    for (const [id, own] of [['s100', files], ['s101', others]] as const) {
       const folder = `${download}/${id}/skeleton`;
       fs.cpSync(path.join(root, 'skeleton'), trial.at(folder), {recursive: true});
-      for (const file of ['log.ts', ...files]) {
-        trial.write(`${folder}/${file}`, `export const by = '${id} ${download}';\n`);
-      }
+      for (const file of own) trial.write(`${folder}/${file}`, `export const by = '${id}';\n`);
+      trial.write(`${folder}/log.ts`, `export const by = '${id} ${download}';\n`);
     }
     return trial.grade(1, download, {anyway: false}).catch(String);
   }
@@ -124,6 +140,18 @@ describe('a second download of whole skeletons', () => {
       .to.include('the download of lab 9:');
     expect(await handIn('again', [])).to.include('Lab 1: 2 graded');
   });
+
+  it('stops if students have chosen different electives', async () => {
+    await handIn('first', []);
+    expect(await handIn('electives', ['paxos/paxos.ts'], ['mapreduce/worker.ts']))
+      .to.include('2 submissions have work on it or on a later lab');
+  });
+
+  it('goes on if the later work was there already', async () => {
+    const files = ['replication.ts', 'paxos/paxos.ts'];
+    await handIn('first', files);
+    expect(await handIn('again', files)).to.include('Lab 1: 2 graded');
+  });
 });
 
 describe('a stored course in the zone Etc/GMT-5', () => {
@@ -132,7 +160,8 @@ describe('a stored course in the zone Etc/GMT-5', () => {
     try {
       expect(currentGrades(trial.open()).run.policy.labs[1]?.due).to.match(/T23:59:00\+05:00$/);
       expect(fullStatus(trial.open()).replace(/\s+/g, ' '))
-        .to.include('"Etc/GMT-5" in course.json is read as UTC+5');
+        .to.include('"Etc/GMT-5" in course.json is read as UTC+5')
+        .and.include('a city at UTC+5 to keep your times, or one at UTC-5 if you meant that');
     } finally {
       trial.remove();
     }
