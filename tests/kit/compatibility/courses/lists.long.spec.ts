@@ -4,7 +4,7 @@
  * Read next: ../make/lists.ts, which says who did what.
  */
 import {expect} from 'chai';
-import {KitProcess} from '../../gradebook/trials/kit-process';
+import {KitProcess, readReport} from '../../gradebook/trials/kit-process';
 import {LineDesk, Office, readLinePoints} from '../../gradebook/trials/line-desk';
 import {expectListSkips, expectRosterSkips} from '../../gradebook/trials/named-skips';
 import {listKinds} from '../../gradebook/trials/status-codes';
@@ -41,6 +41,9 @@ describe('a stored course whose lists were given again', () => {
       for (const command of ['report', 'compact']) {
         await desk.run(command);
         expect(readRows(desk), `after ${command}`).to.deep.equal(points);
+        const excused = readReport(desk.course, 'totals.csv')
+          .filter(({note}) => note!.includes('Excused: lab 1')).map(row => row['student id']);
+        expect(excused).to.deep.equal(isOld ? [] : ['s106']);
         const kinds = listKinds(await desk.run('status'));
         expect(kinds).to.deep.equal(['no-zero', 'unmarked', ...isOld ? [] : ['old-time']]);
       }

@@ -6,7 +6,7 @@
  * time and Ada against her midterm, and a sheet lifts Dan's (s103) -1.
  *
  * In 0.13.0, the old files beat the first two appeals, and Cleo loses 3. A later kit needs
- * `--replace` as a third argument.
+ * `--replace` as a third argument. Its course also has a roster that excuses Gita (s106).
  * Read next: ../README.md, which says how to call it; ../courses/lists.long.spec.ts, its reader.
  */
 import fs from 'node:fs';
@@ -34,13 +34,23 @@ async function enterTerm(desk: LineDesk, options: readonly string[]): Promise<vo
   await desk.markInSheet({...makeLine('adjustment', 3, 0), reason: 'lifted'});
 }
 
+/** The second time, the roster only repeats the excuse. */
+async function excuseTwice(desk: LineDesk, office: Office): Promise<void> {
+  const roster = office.write('excuse.csv', 'file,id,excused\ns104,s104,\n,s106,1\n');
+  const work = path.join(office.root, 'mail/s104');
+  await desk.run('grade', '1', work, '--roster', roster);
+  await desk.run('grade', '1', work, '--roster', roster);
+}
+
 async function makeListsFixture(
   folder: string, archive: string, options: readonly string[],
 ): Promise<void> {
   using office = new Office(new KitProcess(folder));
   const course = path.join(office.root, 'course');
   try {
-    await enterTerm(new LineDesk(office, course), options);
+    const desk = new LineDesk(office, course);
+    await enterTerm(desk, options);
+    if (options.length > 0) await excuseTwice(desk, office);
   } finally {
     await office.kit.close();
   }
