@@ -79,7 +79,8 @@ function mayBeDate(word: string, gradedAt: string): boolean {
   const [, year, month, day] = /^(\d{4})(?:(\d\d)(\d\d))?$/.exec(word) ?? [];
   if (year === undefined) return false;
   const gradedMs = Date.parse(gradedAt);
-  if (month === undefined) return Math.abs(new Date(gradedMs).getUTCFullYear() - Number(year)) <= 1;
+  const gradedYear = new Date(gradedMs).getUTCFullYear();
+  if (month === undefined) return Math.abs(gradedYear - Number(year)) <= 1;
   const date = `${year}-${month}-${day}`;
   if (readDay(date)['day first'] === undefined) return false;
   return Date.parse(date) >= gradedMs - TERM_MS && Date.parse(date) <= gradedMs + DAY_MS;
