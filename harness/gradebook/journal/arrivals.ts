@@ -85,9 +85,15 @@ function corrects(newer: HandIn, older: HandIn): boolean {
   // A platform's time is corrected only by reading its clock in another zone.
   const [newClock, oldClock] = [newer, older].map(({stated}) => stated.submittedAt?.slice(0, 19));
   const isSameClock = !newer.isDated || newClock === oldClock;
-  return !newer.isOldFormat && newer.submission === older.submission && isSameAttempt &&
+  return !newer.isOldFormat && shareName(newer, older) && isSameAttempt &&
     newer.digest === older.digest && newer.asked.every(lab => older.asked.includes(lab)) &&
     (isByRoster(newer) || !isByRoster(older) && !older.isOldFormat && isSameClock);
+}
+
+function shareName(one: HandIn, other: HandIn): boolean {
+  return one.submission === other.submission ||
+    one.otherNames?.includes(other.submission) === true ||
+    other.otherNames?.includes(one.submission) === true;
 }
 
 /**

@@ -13,6 +13,8 @@ import type {HandIn} from './hand-ins';
 /** ISO 8601. */
 type TimeByLab = Readonly<Record<string, string>>;
 
+const MINUTE_MS = 60_000;
+
 /**
  * Returns a copy in place of each line that does not count as it was stated.
  *
@@ -45,6 +47,7 @@ function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
   const labs = new Set([...asked, ...Object.keys(stated.submittedAtByLab ?? {}).map(Number)]);
   const timeByLab: Record<string, string> = {};
   const skippedTimes: Record<string, string> = {};
+  const names = new Set<string>();
   for (const lab of labs) {
     const time = findGivenTime(handIn, lab);
     if (time === undefined) continue;
@@ -52,15 +55,19 @@ function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
     if (stated.timeFrom === 'typed') {
       // Only a column outranks an earlier column.
       if (cell.some(other => other.stated.submittedAtByLab?.[lab])) timeByLab[lab] = time;
-      continue;
+    } else {
+      const standing = findNewerTime(time, lab, cell);
+      if (standing === undefined) continue;
+      timeByLab[lab] = standing;
+      skippedTimes[lab] = time;
     }
-    const standing = findNewerTime(time, lab, cell);
-    if (standing === undefined) continue;
-    timeByLab[lab] = standing;
-    skippedTimes[lab] = time;
+    // A typed time, or one that a skip keeps, is the whole cell's, whatever its folders are called.
+    for (const other of cell) if (findGivenTime(other, lab)) names.add(other.submission);
   }
-  if (Object.keys(timeByLab).length === 0) return handIn;
-  return {...handIn, stated: withTimes(handIn, timeByLab), asGiven: stated, skippedTimes};
+  names.delete(handIn.submission);
+  const named = names.size === 0 ? handIn : {...handIn, otherNames: [...names]};
+  if (Object.keys(timeByLab).length === 0) return named;
+  return {...named, stated: withTimes(handIn, timeByLab), asGiven: stated, skippedTimes};
 }
 
 /** Returns the time that stands, if it has replaced this one. */
@@ -68,12 +75,12 @@ function findNewerTime(time: string, lab: number, cell: readonly HandIn[]): stri
   const given = cell.flatMap(line => findGivenTime(line, lab) ?? []);
   if (given.every(other => other === time)) return undefined;
   const standing = cameIn(lab, cell).submittedAt;
-  if (standing === undefined || isSameMoment(standing, time)) return undefined;
+  if (standing === undefined || repeatsMoment(time, standing)) return undefined;
   const history = cell.flatMap((line, position) => (findGivenTime(line, lab) === undefined
     ? [] : cameIn(lab, cell.slice(0, position + 1)).submittedAt ?? []));
   // A new time zone gives every line another offset, and leaves its clock.
   const isOld = history.some(other =>
-    isSameMoment(other, time) || isSameClock(other, time) && !isSameClock(standing, time));
+    repeatsMoment(time, other) || repeatsClock(time, other) && !repeatsClock(time, standing));
   return isOld ? standing : undefined;
 }
 
@@ -87,11 +94,13 @@ function withTimes({stated, asked}: HandIn, timeByLab: TimeByLab): HandIn['state
   return {...stated, submittedAtByLab: {...stated.submittedAtByLab, ...timeByLab}};
 }
 
-function isSameMoment(one: string, other: string): boolean {
-  return Date.parse(one) === Date.parse(other);
+/** Spreadsheets drop the seconds, so a whole minute repeats any time in it. */
+function repeatsMoment(time: string, earlier: string): boolean {
+  const [ms, earlierMs] = [Date.parse(time), Date.parse(earlier)];
+  return ms === earlierMs || ms === Math.floor(earlierMs / MINUTE_MS) * MINUTE_MS;
 }
 
-function isSameClock(one: string, other: string): boolean {
+function repeatsClock(time: string, earlier: string): boolean {
   const readClock = (iso: string): string => iso.replace(/(?:Z|[+-]\d\d:?\d\d)$/, 'Z');
-  return isSameMoment(readClock(one), readClock(other));
+  return repeatsMoment(readClock(time), readClock(earlier));
 }

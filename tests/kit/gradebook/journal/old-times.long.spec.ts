@@ -62,6 +62,59 @@ describe('a roster\'s time that is given again', () => {
     expect(findPenalty()).to.equal(1);
   });
 
+  it('is no new time without its seconds, but is one if it has moved by a second', async () => {
+    await give(`${TWO_DAYS}:23`);
+    await appeal();
+    await give('12.11.2020 06:00');
+    expect([findPenalty(), listItems().length]).to.deep.equal([0, 1]);
+    await give(`${TWO_DAYS}:24`);
+    expect([findPenalty(), listItems()]).to.deep.equal([2, []]);
+  });
+
+  describe('for a submission that is not named by the id', () => {
+    beforeEach(() => trial.handIn('named/work', 8));
+
+    const giveNamed = (time: string) => trial.grade(1, 'named',
+      {roster: trial.write('roster.csv', `file,id,submitted_at\nwork,s100,${time}`)});
+
+    it('is forced by --at, until a roster has a new time', async () => {
+      for (const time of [TWO_DAYS, PUNCTUAL, TWO_DAYS]) await giveNamed(time);
+      await appeal(TWO_DAYS);
+      expect([findPenalty(), listItems()]).to.deep.equal([2, []]);
+      await giveNamed(ONE_DAY);
+      expect(findPenalty()).to.equal(1);
+      await appeal(TWO_DAYS);
+      expect(findPenalty()).to.equal(2);
+    });
+
+    it('lets an appeal be corrected, also after a regrade and compact', async () => {
+      await giveNamed(TWO_DAYS);
+      await appeal();
+      await giveNamed(TWO_DAYS);
+      await appeal(ONE_DAY);
+      expect(findPenalty()).to.equal(1);
+      await giveNamed('2020-11-13 06:00');
+      trial.corrections[1] = 1;
+      await trial.regrade();
+      await printedBy(() => compactCourse(trial.open()));
+      expect(findPenalty()).to.equal(3);
+    });
+
+    it('lets an appeal in another roster be corrected', async () => {
+      await giveNamed(TWO_DAYS);
+      await give(PUNCTUAL);
+      await giveNamed(TWO_DAYS);
+      await give(ONE_DAY);
+      expect(findPenalty()).to.equal(1);
+    });
+
+    it('does not make work late that came by mail before', async () => {
+      await appeal();
+      await giveNamed(TWO_DAYS);
+      expect(findPenalty()).to.equal(0);
+    });
+  });
+
   it('replaces a stopgap --at for the whole class', async () => {
     await trial.grade(1, 'class', {at: PUNCTUAL});
     await give(TWO_DAYS);
