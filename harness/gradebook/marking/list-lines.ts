@@ -21,30 +21,34 @@ export interface OldLine {
   readonly forcingPoints: number;
 }
 
-/** A list has added points to the cell before, so the line may be more points or a correction. */
+/** The cell has a list's points, or some with this reason, so the line may add or correct. */
 export interface UnclearLine {
   readonly kind: 'unclear';
   readonly line: AdjustLine;
   readonly entry: Entry;
   /** The earlier lines of lists that still count on their own. */
   readonly replaceable: readonly Version[];
-  /** True if an earlier line had this reason, even one that no longer counts. */
+  /** True if points with this reason stand, or an earlier line had it. */
   readonly hasKnownReason: boolean;
-  /** The one replaceable line that had this reason. */
+  /** The one replaceable line that had this reason, unless points by hand have it too. */
   readonly namesake: Version | undefined;
 }
 
-export type LineVerdict =
-  OldLine | UnclearLine | {readonly kind: 'new' | 'standing'; readonly line: AdjustLine};
+/** An unsigned line would set a mark, but it repeats points that a list has added. */
+export type LineVerdict = OldLine | UnclearLine |
+  {readonly kind: 'new' | 'standing' | 'unsigned'; readonly line: AdjustLine};
 
 export function judgeListLine(line: AdjustLine, grades: ClassGrades): LineVerdict {
-  const {lab = 0, column, points, replaces} = line.points;
+  const {lab = 0, column, points, reason, replaces} = line.points;
   const kind = column === undefined ? 'adjustment' : 'column';
   const entry = grades.entries.at({subject: line.person, kind, lab, column});
   if (isRepeated(line, grades)) return {kind: 'standing', line};
   const ofComment = column === undefined && points === 0 ? judgeComment(line, grades) : undefined;
-  if (ofComment !== undefined) return ofComment;
-  if (entry === undefined) return {kind: 'new', line};
+  if (entry === undefined) return ofComment ?? {kind: 'new', line};
+  if (ofComment !== undefined) {
+    const given = addPoints(entry.parts.filter(part => addsFor(part, reason)));
+    return given === 0 ? ofComment : {kind: 'old', line, entry, forcingPoints: -given};
+  }
   return replaces === true ? judgeMark(line, entry) : judgeAddedPoints(line, entry);
 }
 
@@ -78,6 +82,10 @@ function judgeComment(line: AdjustLine, {entries}: ClassGrades): LineVerdict | u
 function judgeMark(line: AdjustLine, entry: Entry): LineVerdict {
   const {points, reason} = line.points;
   const {history} = entry;
+  const same = history.filter(old => old.points === points && isSameReason(old.text, reason));
+  if (same.some(old => mayBeFromList(old, line.label, entry)) && same.every(isAdding)) {
+    return {kind: 'unsigned', line};
+  }
   if (entry.points === points) {
     const isKnown = reason === '' || history.some(({text}) => isSameReason(text, reason));
     return {kind: isKnown ? 'standing' : 'new', line};
@@ -90,35 +98,54 @@ function judgeMark(line: AdjustLine, entry: Entry): LineVerdict {
 
 function judgeAddedPoints(line: AdjustLine, entry: Entry): LineVerdict {
   const {points, reason} = line.points;
-  const hasReason = ({text}: Version): boolean => isSameReason(text, reason);
-  const isAdding = ({isAdded, kind}: Version): boolean => isAdded === true || kind !== 'column';
+  const hasReason = (version: Version): boolean => addsFor(version, reason);
   const listed = entry.history.filter(version => mayBeFromList(version, line.label, entry));
+  const isListed = (part: Version): boolean => listed.some(({id}) => id === part.id);
   const namesakes = listed.filter(hasReason);
-  // A 0 is only a comment, unless it corrects an earlier line.
-  if (points === 0 && namesakes.length === 0) return {kind: 'new', line};
-  const earlier = entry.history
-    .findLast(version => isAdding(version) && hasReason(version) && version.points === points);
+  const alike = entry.parts.filter(hasReason);
+  const hasKnownReason = namesakes.length > 0 || alike.length > 0;
+  // A 0 is only a comment, unless it corrects earlier points.
+  if (points === 0 && !hasKnownReason) return {kind: 'new', line};
   // A typed command may have made up the difference.
-  const alike = entry.parts.filter(part => isAdding(part) && hasReason(part));
-  if (alike.length > 0 && sumOf(entry, alike) === points) return {kind: 'standing', line};
+  if (alike.length > 0 && addPoints(alike) === points) return {kind: 'standing', line};
+  const earlier = entry.history.findLast(old => hasReason(old) && old.points === points);
   if (earlier !== undefined) return judgeEarlierPoints(line, entry, earlier);
-  if (listed.length === 0) return {kind: 'new', line};
-  const replaceable = entry.parts.filter(part => listed.some(({id}) => id === part.id));
+  if (listed.length === 0 && !hasKnownReason) return {kind: 'new', line};
+  const replaceable = entry.parts.filter(isListed);
   const [namesake, other] = replaceable.filter(part =>
     namesakes.some(({id}) => id === part.id || part.replaces?.includes(id)));
   return {
-    kind: 'unclear', line, entry, replaceable, hasKnownReason: namesakes.length > 0,
-    namesake: other === undefined ? namesake : undefined,
+    kind: 'unclear', line, entry, replaceable, hasKnownReason,
+    namesake: other === undefined && alike.every(isListed) ? namesake : undefined,
   };
 }
 
 /** A line still stands if only its reason was changed. */
 function judgeEarlierPoints(line: AdjustLine, entry: Entry, earlier: Version): LineVerdict {
+  const {points, reason} = line.points;
   const isSuccessor = ({id, replaces = []}: Version): boolean => id !== earlier.id &&
     [earlier.id, ...earlier.replaces ?? []].some(own => replaces.includes(own));
   const unchanged = entry.history.filter(version => !isSuccessor(version));
-  const forcingPoints = roundPoints((sumOf(entry, unchanged) ?? 0) - (entry.points ?? 0));
-  return forcingPoints === 0 ? {kind: 'standing', line} : {kind: 'old', line, entry, forcingPoints};
+  const countOrigins = ({replaces = []}: Version): number =>
+    entry.history.filter(old => replaces.includes(old.id) && !old.replaces?.length).length;
+  // Nobody knows the line's share of a mark, or of points that have replaced several lines.
+  const heirs = entry.parts.filter(part => addsFor(part, reason) ||
+    isAdding(part) && isSuccessor(part) && countOrigins(part) === 1);
+  const forcingPoints = roundPoints(points - addPoints(heirs));
+  const stands = forcingPoints === 0 || (sumOf(entry, unchanged) ?? 0) === (entry.points ?? 0);
+  return stands ? {kind: 'standing', line} : {kind: 'old', line, entry, forcingPoints};
+}
+
+function isAdding({isAdded, kind}: Version): boolean {
+  return isAdded === true || kind !== 'column';
+}
+
+function addsFor(version: Version, reason: string): boolean {
+  return isAdding(version) && isSameReason(version.text, reason);
+}
+
+function addPoints(versions: readonly Version[]): number {
+  return roundPoints(versions.reduce((sum, {points = 0}) => sum + points, 0));
 }
 
 /** Returns the points that an entry would have with only these versions. */

@@ -8,7 +8,7 @@ import {shellWord} from '../../../system/shell-option';
 import {WrongUse} from '../../../system/wrong-use';
 import type {AdjustLine} from '../../marking/adjust-entries';
 import {isRepeated, judgeListLine} from '../../marking/list-lines';
-import type {OldLine, UnclearLine} from '../../marking/list-lines';
+import type {LineVerdict, OldLine, UnclearLine} from '../../marking/list-lines';
 import {oneLine} from '../../model/plain-text';
 import {nameList, naming} from '../../people/name-list';
 import type {ClassGrades} from '../../points/class-grades';
@@ -45,7 +45,7 @@ export function chooseListLines(
   lines: readonly AdjustLine[], grades: ClassGrades, choices: ListChoices,
 ): ChosenLines {
   refuseUndecided(listUndecided(lines, grades, choices));
-  const verdicts = lines.map(line => judgeListLine(line, grades));
+  const verdicts = judgeList(lines, grades);
   const fresh = verdicts.flatMap((verdict): readonly AdjustLine[] => {
     if (verdict.kind !== 'unclear') return verdict.kind === 'new' ? [verdict.line] : [];
     const choice = findChoice(verdict, choices)!;
@@ -65,12 +65,23 @@ export function chooseListLines(
   return {fresh, notes};
 }
 
+/** @throws WrongUse */
 export function listUndecided(
   lines: readonly AdjustLine[], grades: ClassGrades, choices: ListChoices,
 ): readonly UnclearLine[] {
-  return lines.map(line => judgeListLine(line, grades))
+  return judgeList(lines, grades)
     .filter(verdict => verdict.kind === 'unclear')
     .filter(verdict => findChoice(verdict, choices) === undefined);
+}
+
+/** Skipping an unsigned line is not enough, because a latecomer's has lost its sign too. */
+function judgeList(lines: readonly AdjustLine[], grades: ClassGrades): readonly LineVerdict[] {
+  const verdicts = lines.map(line => judgeListLine(line, grades));
+  const unsigned = verdicts.filter(({kind}) => kind === 'unsigned').map(({line}) => line);
+  if (unsigned.length === 0) return verdicts;
+  throw new WrongUse('nothing was recorded, because the list seems to have lost its plus signs. ' +
+    `An earlier list added the same points: ${nameList(unsigned.map(describeLine))}. ` +
+    'Put the signs back in a text editor. To set the marks instead, give another reason');
 }
 
 function findChoice(
@@ -90,13 +101,13 @@ function refuseUndecided(undecided: readonly UnclearLine[]): void {
   const name = (what: string, isMeant: (verdict: UnclearLine) => boolean): readonly string[] =>
     naming(what, undecided.filter(isMeant).map(({line}) => describeLine(line)));
   throw new WrongUse([
-    'nothing was recorded, because a list has already given points to these students',
+    'nothing was recorded, because these students have already been given points',
     ...name('Give --replace if these lines correct the earlier ones with the same reason',
       ({namesake}) => namesake !== undefined),
     ...name('Give --add if these lines, which have another reason, are further points',
       ({hasKnownReason}) => !hasKnownReason),
-    ...name('These lines have the reason of several earlier lines, or of one that was edited ' +
-      'since, so take them out and type the difference with course adjust',
+    ...name('These lines have the reason of typed points, of several earlier lines, or of one ' +
+      'that was edited since, so take them out and type the difference with course adjust',
     ({hasKnownReason, namesake}) => hasKnownReason && namesake === undefined),
     'In a terminal, the command asks about each student, and can also correct a reason',
   ].join('. '));

@@ -89,7 +89,7 @@ describe('a list of points that is given again', () => {
 
   it('records nothing until staff say what each changed line means', async () => {
     await give('s100,-1,demo\ns101,+1,bonus');
-    await type('s100', '1', '-0.5', 'demo');
+    await type('s100', '1', '-0.5');
     const lines = 's100,-2,demo\ns101,-2,demo\ns102,-1,demo';
     expect(await refuse(lines)).to.match(/--replace .*s100\) -2.* --add .*s101\) -2/);
     expect(await refuse(lines, {add: true})).to.include('s100').and.not.include('s101');
@@ -125,6 +125,53 @@ describe('a list of points that is given again', () => {
     await give('s100,0,demo', {replace: true});
     expect(trial.gradebook()['s100']).to.equal('8,,,8');
     expect(await give('s100,0,demo')).to.include('Nothing is new');
+  });
+
+  it('names a 0 whose reason has got points since', async () => {
+    await give('s100,0,demo');
+    await give('s100,-2,demo');
+    const printed = await give('s100,0,demo', {replace: true});
+    expect(printed).to.include('has -2').and.include('course adjust s100 1 +2 demo');
+    await runNamedCommand(printed);
+    expect(await give('s100,0,demo')).not.to.include('changed since');
+  });
+
+  it('refuses a bonus that has lost its plus signs, but no mark that was set before', async () => {
+    for (const lines of ['s100,3,exam\ns101,2,', 's100,+1,bonus\ns101,+2,']) await giveMarks(lines);
+    expect(await refuse('s100,1,bonus\ns102,1,bonus', {part: 'review'}))
+      .to.match(/lost its plus signs.*s100\) \+1/);
+    await giveMarks('s101,2,');
+    expect(readReviews(trial)).to.deep.equal({s100: 4, s101: 4});
+  });
+
+  it('forces only the line\'s own points, if more than the line was replaced', async () => {
+    for (const line of ['s100,1,exam', 's100,+1,bonus']) await giveMarks(line);
+    await type('s100', 'review', '4');
+    expect(await giveMarks('s100,+1,bonus')).to.include('course adjust s100 review +1 bonus');
+    await give('s100,-1,demo');
+    await give('s100,-2,style', {add: true});
+    await editInSheet({adjustment: '-0.5', [REASON]: 'appeal'});
+    expect(await give('s100,-1,demo')).to.include('course adjust s100 1 -1 demo');
+  });
+
+  it('forces the difference once, if a sheet has replaced only that line', async () => {
+    await give('s100,-1,demo');
+    await editInSheet({adjustment: '-3', [REASON]: 'no demo at all'});
+    await runNamedCommand(await give('s100,-1,demo'));
+    expect(listPoints()).to.deep.equal([-3, 2]);
+    expect(await give('s100,-1,demo')).not.to.include('changed since');
+  });
+
+  it('corrects no line whose reason typed points have', async () => {
+    await type('s100', '1', '-1', 'demo');
+    await give('s100,-1,demo\ns101,-1,demo');
+    await type('s101', '1', '+0.5', 'demo');
+    const lines = 's100,-2,demo\ns101,-2,demo';
+    expect(await refuse(lines, {add: true, replace: true}))
+      .to.match(/type the difference.*s100\) -2.*s101\) -2/);
+    await type('s100', '1', '-1', 'demo');
+    await type('s101', '1', '-1.5', 'demo');
+    expect(await give(lines)).to.include('Nothing is new');
   });
 
   it('brings back nothing that a sheet has lifted', async () => {
