@@ -74,7 +74,7 @@ function listPhrases(submission: string): readonly string[] {
   });
 }
 
-/** '2026' and '20261017' are dates around the time of the grading, and may be ids at other times. */
+/** '2026' and '20261017' are dates near the day of the grading, and may be ids at other times. */
 function mayBeDate(word: string, gradedAt: string): boolean {
   const [, year, month, day] = /^(\d{4})(?:(\d\d)(\d\d))?$/.exec(word) ?? [];
   if (year === undefined) return false;
