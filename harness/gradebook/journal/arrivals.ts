@@ -81,19 +81,20 @@ export function firstGradedAt(handIns: readonly HandIn[]): string | undefined {
 function corrects(newer: HandIn, older: HandIn): boolean {
   const isByRoster = ({stated}: HandIn): boolean =>
     stated.isTimeByRoster === true || stated.submittedAtByLab !== undefined;
-  const isSameAttempt = older.isOldFormat || newer.stated.attemptAt === older.stated.attemptAt;
+  const isSame = isSameAttempt(newer, older) ||
+    newer.standsFor?.some(own => isSameAttempt(own, older)) === true ||
+    older.standsFor?.some(own => isSameAttempt(newer, own)) === true;
   // A platform's time is corrected only by reading its clock in another zone.
   const [newClock, oldClock] = [newer, older].map(({stated}) => stated.submittedAt?.slice(0, 19));
   const isSameClock = !newer.isDated || newClock === oldClock;
-  return !newer.isOldFormat && shareName(newer, older) && isSameAttempt &&
+  return !newer.isOldFormat && isSame &&
     newer.digest === older.digest && newer.asked.every(lab => older.asked.includes(lab)) &&
     (isByRoster(newer) || !isByRoster(older) && !older.isOldFormat && isSameClock);
 }
 
-function shareName(one: HandIn, other: HandIn): boolean {
-  return one.submission === other.submission ||
-    one.otherNames?.includes(other.submission) === true ||
-    other.otherNames?.includes(one.submission) === true;
+function isSameAttempt(newer: HandIn, older: HandIn): boolean {
+  return newer.submission === older.submission &&
+    (older.isOldFormat || newer.stated.attemptAt === older.stated.attemptAt);
 }
 
 /**

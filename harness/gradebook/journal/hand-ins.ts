@@ -54,8 +54,8 @@ export interface HandIn {
   readonly stated: Stated;
   /** Only a copy from old-times.ts has this. It is `stated` as the journal has it. */
   readonly asGiven?: Stated;
-  /** The line's time also stands for the same files under these names. old-times.ts sets it. */
-  readonly otherNames?: readonly string[];
+  /** The line's time also stands for these earlier lines of the same files. See old-times.ts. */
+  readonly standsFor?: readonly HandIn[];
   /** By lab: the old times of a roster that such a copy leaves out. */
   readonly skippedTimes?: Readonly<Record<string, string>>;
   /** Of all files; empty if it was refused. */

@@ -38,7 +38,11 @@ export function isSameCell(one: HandIn, other: HandIn, lab: number): boolean {
   if (!one.asked.includes(lab) || !other.asked.includes(lab)) {
     return filesOf(one, lab) === filesOf(other, lab);
   }
-  return one.digest === other.digest && one.stated.attemptAt === other.stated.attemptAt;
+  // A plain folder with --at does not say which attempt on the platform it is.
+  const fitsAnyAttempt = ({stated}: HandIn): boolean =>
+    stated.timeFrom === 'typed' && stated.attemptAt === undefined;
+  return one.digest === other.digest &&
+    (one.stated.attemptAt === other.stated.attemptAt || [one, other].some(fitsAnyAttempt));
 }
 
 function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
@@ -47,7 +51,7 @@ function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
   const labs = new Set([...asked, ...Object.keys(stated.submittedAtByLab ?? {}).map(Number)]);
   const timeByLab: Record<string, string> = {};
   const skippedTimes: Record<string, string> = {};
-  const names = new Set<string>();
+  const standsFor: HandIn[] = [];
   for (const lab of labs) {
     const time = findGivenTime(handIn, lab);
     if (time === undefined) continue;
@@ -62,12 +66,11 @@ function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
       skippedTimes[lab] = time;
     }
     // A typed time, or one that a skip keeps, is the whole cell's, whatever its folders are called.
-    for (const other of cell) if (findGivenTime(other, lab)) names.add(other.submission);
+    standsFor.push(...cell.filter(other => findGivenTime(other, lab) !== undefined));
   }
-  names.delete(handIn.submission);
-  const named = names.size === 0 ? handIn : {...handIn, otherNames: [...names]};
-  if (Object.keys(timeByLab).length === 0) return named;
-  return {...named, stated: withTimes(handIn, timeByLab), asGiven: stated, skippedTimes};
+  const settled = standsFor.length === 0 ? handIn : {...handIn, standsFor};
+  if (Object.keys(timeByLab).length === 0) return settled;
+  return {...settled, stated: withTimes(handIn, timeByLab), asGiven: stated, skippedTimes};
 }
 
 /** Returns the time that stands, if it has replaced this one. */

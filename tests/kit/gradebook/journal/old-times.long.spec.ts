@@ -108,6 +108,20 @@ describe('a roster\'s time that is given again', () => {
       expect(findPenalty()).to.equal(1);
     });
 
+    it('keeps and forces a time, if a platform has dated the attempt', async () => {
+      const name = '41-7 - Ada Lovelace - Nov 13, 2020 600 AM';
+      trial.handIn(`dated/${name}`, 8);
+      const roster = trial.write('dated.csv', `file,id,submitted_at\n"${name}",s100,${ONE_DAY}`);
+      await trial.grade(1, 'dated', {roster});
+      expect([findPenalty(), trial.read('results/journal.jsonl').includes('attemptAt')])
+        .to.deep.equal([1, true]);
+      await appeal(TWO_DAYS);
+      await trial.grade(1, 'dated', {roster});
+      expect([findPenalty(), listItems().length]).to.deep.equal([2, 1]);
+      await appeal(ONE_DAY);
+      expect([findPenalty(), listItems()]).to.deep.equal([1, []]);
+    });
+
     it('does not make work late that came by mail before', async () => {
       await appeal();
       await giveNamed(TWO_DAYS);
