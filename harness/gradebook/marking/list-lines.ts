@@ -128,7 +128,7 @@ function judgeEarlierPoints(line: AdjustLine, entry: Entry, earlier: Version): L
   const unchanged = entry.history.filter(version => !isSuccessor(version));
   const countOrigins = ({replaces = []}: Version): number =>
     entry.history.filter(old => replaces.includes(old.id) && !old.replaces?.length).length;
-  // Nobody knows the line's share of a mark, or of points that have replaced several lines.
+  // The line has no known share in a mark, or in points that have replaced several lines.
   const heirs = entry.parts.filter(part => addsFor(part, reason) ||
     isAdding(part) && isSuccessor(part) && countOrigins(part) === 1);
   const forcingPoints = roundPoints(points - addPoints(heirs));
