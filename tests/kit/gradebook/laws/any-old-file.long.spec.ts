@@ -24,6 +24,8 @@ const PLAIN = {
 const STORIES_BY_FILE: Readonly<Record<string, readonly Story[]>> = {
   'a roster': [
     {...PLAIN, cell: 'time', way: '--at', meanwhile: 'new zone'},
+    // This appeal comes after the roster was repeated.
+    {...PLAIN, cell: 'time', way: '--at', hasFurtherStudent: false},
     {...PLAIN, cell: 'time', way: 'corrected file', line: 1, plot: 'clone gives last'},
     {
       ...PLAIN, cell: 'owner', way: 'corrected file', plot: 'clone gives last',

@@ -7,7 +7,7 @@
 
 export const LAB_WORTH = 100;
 export const PENALTY_PER_DAY = 0.02;
-/** These students hand in under their ids. */
+/** Each of these students has a submission of her own. */
 export const SENDERS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 /** One submission has no student's name. Rosters give it to one of these. */
 export const CLAIMANTS = [8, 9] as const;

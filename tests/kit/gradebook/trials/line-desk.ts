@@ -55,9 +55,9 @@ function writeClock(daysLate: number): string {
   return `${new Date(Date.UTC(2020, 10, 1 + daysLate)).toISOString().slice(0, 10)} 06:00`;
 }
 
-function writeLine({cell, who, value, reason}: Line): string {
-  if (cell === 'owner') return `homework,${idOf(value)},${writeClock(0)}`;
-  if (cell === 'time') return `${idOf(who)},${idOf(who)},${writeClock(value)}`;
+function writeLine({cell, who, value, reason}: Line, folder: string): string {
+  if (cell === 'owner') return `${folder},${idOf(value)},${writeClock(0)}`;
+  if (cell === 'time') return `${folder},${idOf(who)},${writeClock(value)}`;
   return `${idOf(who)},${value},${reason}`;
 }
 
@@ -74,7 +74,11 @@ export function readLinePoints(course: string): readonly LinePoints[] {
 }
 
 export class LineDesk {
-  constructor(private readonly office: Office, readonly course: string) {}
+  /** @param nameless have a folder in the download that is not named by their id. */
+  constructor(
+    private readonly office: Office, readonly course: string,
+    private readonly nameless: readonly number[] = [],
+  ) {}
 
   async begin(): Promise<void> {
     const students = CLASS.map(who => `${idOf(who)},${NAMES[who]}`);
@@ -105,7 +109,7 @@ export class LineDesk {
   writeFile(name: string, lines: readonly Line[]): readonly string[] {
     const {office} = this;
     const {cell} = lines[0]!;
-    const rows = lines.map(writeLine);
+    const rows = lines.map(line => writeLine(line, this.nameFolder(line)));
     office.diary.push(`${name}.csv has ${rows.join('; ')}`);
     if (cell === 'midterm' || cell === 'adjustment') {
       const list = office.write(`${name}.csv`, ['id,points,reason', ...rows].join('\n'));
@@ -114,7 +118,8 @@ export class LineDesk {
     const download = path.join(office.root, name);
     fs.rmSync(download, {recursive: true, force: true});
     for (const line of lines) {
-      this.writeWork(name, line.cell === 'owner' ? 'homework' : idOf(line.who));
+      const author = line.cell === 'owner' ? 'homework' : idOf(line.who);
+      this.writeWork(name, this.nameFolder(line), author);
     }
     const roster = office.write(`${name}.csv`, ['file,id,submitted_at', ...rows].join('\n'));
     return ['grade', '1', download, '--roster', roster];
@@ -160,8 +165,13 @@ export class LineDesk {
     return String(Math.max(...(await this.run('history')).match(/^ *\d+(?= )/gm)!.map(Number)));
   }
 
-  private writeWork(download: string, name: string): string {
-    return path.dirname(this.office.write(`${download}/${name}/log.ts`, `// 10 by ${name}\n`));
+  private nameFolder({cell, who}: Line): string {
+    if (cell === 'owner') return 'homework';
+    return this.nameless.includes(who) ? `upload-${who}` : idOf(who);
+  }
+
+  private writeWork(download: string, name: string, author = name): string {
+    return path.dirname(this.office.write(`${download}/${name}/log.ts`, `// 10 by ${author}\n`));
   }
 
   private editSettings(edit: (settings: {readonly timeZone: string}) => object): void {

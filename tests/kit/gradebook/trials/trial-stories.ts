@@ -28,6 +28,8 @@ interface Clone {
 /** Each value of a term is new, and the values go both up and down. */
 const VALUE_STEP = 7;
 const VALUE_COUNT = 37;
+/** Only a roster says whose these submissions are. Their appeals come under their ids. */
+const NAMELESS = SENDERS.filter(who => who % 2 === 0);
 
 export class StoryStaff {
   private readonly home: Clone;
@@ -35,7 +37,7 @@ export class StoryStaff {
   private lineCount = 0;
 
   constructor(private readonly office: Office) {
-    const desk = new LineDesk(office, path.join(office.root, 'course'));
+    const desk = new LineDesk(office, path.join(office.root, 'course'), NAMELESS);
     this.home = {desk, model: new LineModel()};
   }
 
@@ -89,7 +91,7 @@ export class StoryStaff {
     git(ours, 'init', '-q');
     commitAll(ours);
     git(ours, 'clone', '-q', '.', theirs);
-    const clone = {desk: new LineDesk(office, theirs), model: home.model};
+    const clone = {desk: new LineDesk(office, theirs, NAMELESS), model: home.model};
     await clone.desk.run('report');
     if (story.plot === 'clone gives last') await this.appeal(story, file, line);
     await this.giveAgain(clone, story, file);
