@@ -81,8 +81,11 @@ function findNewerTime(time: string, lab: number, cell: readonly HandIn[]): stri
   if (standing === undefined || repeatsMoment(time, standing)) return undefined;
   const history = cell.flatMap((line, position) => (findGivenTime(line, lab) === undefined
     ? [] : cameIn(lab, cell.slice(0, position + 1)).submittedAt ?? []));
+  // An appeal also overrules a time that never counted, because an earlier one did.
+  const overruled = cell.flatMap(({standsFor = []}) => standsFor)
+    .flatMap(line => findGivenTime(line, lab) ?? []);
   // A new time zone gives every line another offset, and leaves its clock.
-  const isOld = history.some(other =>
+  const isOld = [...history, ...overruled].some(other =>
     repeatsMoment(time, other) || repeatsClock(time, other) && !repeatsClock(time, standing));
   return isOld ? standing : undefined;
 }

@@ -28,7 +28,7 @@ export function findOldTimeItems(grades: ClassGrades): readonly Item[] {
       return unlessConfirmed(subject, {kind: 'old time', facts}, grades);
     }));
   const forcing = canConfirm(grades) ? 'run course grade LAB FOLDER --at TIME'
-    : 'change it by a second, and give the roster again';
+    : 'make it a second later, and give the roster again';
   return advisingItem({
     cause: 'The roster repeats times that were changed since, so these were skipped',
     advice: `to force such a time, ${forcing}; otherwise correct the roster`,

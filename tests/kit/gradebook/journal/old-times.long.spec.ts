@@ -122,6 +122,14 @@ describe('a roster\'s time that is given again', () => {
       expect([findPenalty(), listItems()]).to.deep.equal([1, []]);
     });
 
+    it('keeps an appeal against a roster whose time never counted', async () => {
+      await appeal(ONE_DAY);
+      await giveNamed(TWO_DAYS);
+      await appeal();
+      await giveNamed(TWO_DAYS);
+      expect([findPenalty(), listItems().length]).to.deep.equal([0, 1]);
+    });
+
     it('does not make work late that came by mail before', async () => {
       await appeal();
       await giveNamed(TWO_DAYS);

@@ -39,7 +39,7 @@ for (const way of ['grade', 'grade merge']) {
 
     it('has its time skipped, until that is changed by a second', async () => {
       await give(`s17,${handedInOn(0)},`);
-      expect(await give(`s17,${handedInOn(2)},`)).to.include('change it by a second');
+      expect(await give(`s17,${handedInOn(2)},`)).to.include('make it a second later');
       expect(listEarners()).to.deep.equal(['s17: 7']);
       await give(`s17,${handedInOn(2).replace(':00+', ':01+')},`);
       expect(listEarners()).to.deep.equal(['s17: 5']);
