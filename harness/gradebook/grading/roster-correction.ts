@@ -14,6 +14,7 @@ import {makeDueDateLister, notesOnYears, refuseDistantTimes} from '../inputs/lis
 import type {HandIn} from '../journal/hand-ins';
 import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
 import {classListsIn} from '../journal/telling-runs';
+import {listGivenTimes} from '../journal/old-times';
 import {CourseClock} from '../model/course-clock';
 import {studentsOf} from '../../grade/model/grade';
 import type {Student} from '../../grade/model/grade';
@@ -74,7 +75,7 @@ function readForStored(
   const dueRules = computedOnce(() => knownDueDates(handIns, run, people));
   refuseDistantTimes(listed.yearless, {submissions: listed.submissions, labs}, (submission, lab) =>
     dueDateAlone(submission, lab, {labs: [], policy, dueFor: dueRules()(submission)}),
-  ({name}) => handIns.of(name));
+  ({name}, lab) => listGivenTimes(handIns.of(name), lab));
   return listed;
 }
 

@@ -33,6 +33,10 @@ export function findGivenTime({stated, asked}: HandIn, lab: number): string | un
   return stated.submittedAtByLab?.[lab] ?? (isForLab ? stated.submittedAt : undefined);
 }
 
+export function listGivenTimes(handIns: readonly HandIn[], lab: number): readonly string[] {
+  return handIns.flatMap(line => findGivenTime(line, lab) ?? []);
+}
+
 /** A lab's column also dates that lab's files when they come with another lab. */
 export function isSameCell(one: HandIn, other: HandIn, lab: number): boolean {
   if (!one.asked.includes(lab) || !other.asked.includes(lab)) {
@@ -75,15 +79,14 @@ function settleLine(handIn: HandIn, earlier: readonly HandIn[]): HandIn {
 
 /** Returns the time that stands, if it has replaced this one. */
 function findNewerTime(time: string, lab: number, cell: readonly HandIn[]): string | undefined {
-  const given = cell.flatMap(line => findGivenTime(line, lab) ?? []);
+  const given = listGivenTimes(cell, lab);
   if (given.every(other => other === time)) return undefined;
   const standing = cameIn(lab, cell).submittedAt;
   if (standing === undefined || repeatsMoment(time, standing)) return undefined;
   const history = cell.flatMap((line, position) => (findGivenTime(line, lab) === undefined
     ? [] : cameIn(lab, cell.slice(0, position + 1)).submittedAt ?? []));
   // An appeal also overrules a time that never counted, because an earlier one did.
-  const overruled = cell.flatMap(({standsFor = []}) => standsFor)
-    .flatMap(line => findGivenTime(line, lab) ?? []);
+  const overruled = listGivenTimes(cell.flatMap(({standsFor = []}) => standsFor), lab);
   // A new time zone gives every line another offset, and leaves its clock.
   const isOld = [...history, ...overruled].some(other =>
     repeatsMoment(time, other) || repeatsClock(time, other) && !repeatsClock(time, standing));

@@ -53,6 +53,7 @@ import type {YearlessTime} from '../../inputs/lists/yearless-times';
 import {isCalled, readWithRecords} from '../../../grade/intake/class-folder';
 import type {Submission} from '../../../grade/intake/submission';
 import {parseShard, shardFrom} from '../../journal/shards';
+import {listGivenTimes} from '../../journal/old-times';
 import {studentsOf} from '../../../grade/model/grade';
 import {dueDatesIn, worthOf} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
@@ -137,7 +138,8 @@ export function setUp(
   const foresee = computedOnce(() => foreseeRun(setup, course?.classList ?? []));
   refuseDistantTimes([...yearless, ...course?.yearless ?? []],
     {submissions, labs: run.labs.map(({number}) => number)},
-    makeDeadlineFinder(setup, foresee), ({name}) => foresee().handIns.of(name));
+    makeDeadlineFinder(setup, foresee),
+    ({name}, lab) => listGivenTimes(foresee().handIns.of(name), lab));
   return setup;
 }
 

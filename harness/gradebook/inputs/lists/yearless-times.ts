@@ -10,8 +10,6 @@
 import type {Submission} from '../../../grade/intake/submission';
 import {dueDatesIn} from '../../../grade/model/policy';
 import type {Policy} from '../../../grade/model/policy';
-import type {HandIn} from '../../journal/hand-ins';
-import {findGivenTime} from '../../journal/old-times';
 import {readDay} from '../../model/calendar-days';
 import type {CourseClock} from '../../model/course-clock';
 import {momentInWords} from '../../model/lateness';
@@ -92,7 +90,7 @@ export function refuseDistantTimes(
   times: readonly YearlessTime[],
   {submissions, labs}: {submissions: readonly Submission[]; labs: readonly number[]},
   findDeadline: (submission: Submission, lab: number) => string | undefined,
-  listStored: (submission: Submission) => readonly HandIn[],
+  listStoredTimes: (submission: Submission, lab: number) => readonly string[],
 ): void {
   for (const time of times) {
     const {moment, lab} = time;
@@ -100,8 +98,7 @@ export function refuseDistantTimes(
     for (const submission of submissions.filter(dated => hasTime(dated, time))) {
       const deadlines = ownLabs.flatMap(own => findDeadline(submission, own) ?? []);
       if (deadlines.some(due => daysApart(moment, due) <= DAYS_FROM_DEADLINE_MAX)) continue;
-      const given = listStored(submission)
-        .flatMap(handIn => ownLabs.flatMap(own => findGivenTime(handIn, own) ?? []));
+      const given = ownLabs.flatMap(own => listStoredTimes(submission, own));
       if (given.some(other => daysApart(moment, other) === 0)) continue;
       if (deadlines.length === 0) askForYear(time, `${submission.name} has no due date`);
       askForYear(time, `${momentInWords(moment)} is over ${DAYS_FROM_DEADLINE_MAX} days from the ` +
