@@ -68,7 +68,10 @@ export class InputDigests {
     let digest = this.byGrade.get(grade);
     if (digest === undefined) {
       const labs = grade.labs.map(lab => ({...this.ofLab(lab), files: this.stampLab(grade, lab)}));
-      digest = digestText(JSON.stringify({...grade, labs, policy: undefined}));
+      // No page shows a column, an exam or a hunt that is still open for its student.
+      const cells = grade.cells?.filter(({key, state}) =>
+        typeof key === 'number' || state !== 'open');
+      digest = digestText(JSON.stringify({...grade, labs, cells, policy: undefined}));
       this.byGrade.set(grade, digest);
     }
     return digest;
