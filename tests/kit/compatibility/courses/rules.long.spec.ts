@@ -150,7 +150,7 @@ describe('the version of the rules', () => {
     await unpackCourse('rules-2');
     await report();
     await printedBy(() => compactCourse(trial.open()));
-    expect(trial.read('results/journal.jsonl')).to.include('"kind":"run","schema":12');
+    expect(trial.read('results/journal.jsonl')).to.include('"kind":"run","schema":14');
   });
 
   it('is refused if a newer kit has written it', async () => {

@@ -319,7 +319,7 @@ describe('the hand-ins of a course', () => {
       clock.setSystemTime(Date.parse(dueOn(12)));
       trial.edit({students: {s101: {excused: [2]}}});
       await trial.grade(2, 'lab2', {only: ['s100']});
-      expect(cellsOf('s101')).to.deep.equal(['', '10', '8,EX,,8']);
+      expect(cellsOf('s101')).to.deep.equal(['', '10', '8,EX,,16']);
       expect(cellsOf('s102')).to.deep.equal(['', '20', '8,,,8']);
     });
   });

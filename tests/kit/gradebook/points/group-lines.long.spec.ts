@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import sinon from 'sinon';
 import {confirmItems} from '../../../../harness/gradebook/commands/course/course-confirm';
 import {CourseJournal} from '../../../../harness/gradebook/course-folder/course-journal';
-import {EXTRAS} from '../../../../harness/grade/model/extras';
+import {EXTRAS, gradedExtras} from '../../../../harness/grade/model/extras';
 import {pointsByStudent} from '../../../../harness/gradebook/points/point-changes';
 import {storeWithFormerRules} from '../trials/former-rules';
 import {fullStatus} from '../trials/status-text';
@@ -30,7 +30,7 @@ for (const {kind, file} of EXTRAS) {
     function points(grades = new CourseJournal(trial.open()).currentGrades()): string {
       return ['s100', 's101', 's102']
         .map(id => pointsByStudent(grades).find(({who}) => who.student?.id === id)!)
-        .map(({cells}) => cells.get(kind))
+        .map(({grade}) => gradedExtras(grade).find(extra => extra.kind === kind)?.points)
         .join();
     }
 

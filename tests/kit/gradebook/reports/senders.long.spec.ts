@@ -137,10 +137,10 @@ describe('a sender', () => {
     for (const folder of ['mine', 'mine/raft']) {
       it(`is named after her lone zip, and not after ${folder}/ in it`, async () => {
         begin({...MOODLE, late: {}});
-        for (const name of ['s200.zip', 's101 (1).zip']) await gradeZip(name, folder);
+        for (const name of ['s200.zip', 's201 (1).zip']) await gradeZip(name, folder);
         expect(currentGrades(trial.open()).grades.filter(({labs}) => labs.length > 0)
           .map(({submission, isUnlisted}) => [submission, isUnlisted]))
-          .to.deep.equal([['s101 (1)', true], ['s200', true]]);
+          .to.deep.equal([['s200', true], ['s201 (1)', true]]);
       });
     }
 

@@ -148,9 +148,10 @@ describe('work without a hand-in time', () => {
       await grade('class/s101', {at: handedInOn(0)});
       trial.handIn('second/s100', 9);
       await grade('second', {at: handedInOn(0)}, 2);
-      const totals = Object.values(rowOfAda('totals.csv')).slice(-4);
+      const totals = Object.values(rowOfAda('totals.csv')).slice(-5);
       expect(totals.slice(0, 3)).to.deep.equal(['', '9', '']);
       expect(totals[3]).to.include('Lab 1 has no submission time yet');
+      expect(totals[4], 'out of').to.equal('20');
       expect(rowOfAda('grades.csv'))
         .to.include({'total': '', 'final lab 1': '', 'final lab 2': '9'});
       expect(rowsIn('moodle.csv').map(row => row['Email address']))
