@@ -61,7 +61,7 @@ export function totalsCsv(grades: readonly Grade[]): string {
     ...summands.map(summand => (hasTotal(grade) ? summand.pointsOf(grade) : undefined)),
     gradebookPoints(grade),
     plainCell(listNotes(grade, columns).join(' '), NOTE_LENGTH_MAX),
-    hasTotal(grade) ? grade.pointsMost : undefined,
+    gradebookPoints(grade) === undefined ? undefined : grade.pointsMost,
     ...freeTime.map(([, field]) => (grade.held === undefined ? grade[field] : undefined)),
   ]));
   return stringify([header, ...rows]);

@@ -151,7 +151,7 @@ describe('work without a hand-in time', () => {
       const totals = Object.values(rowOfAda('totals.csv')).slice(-5);
       expect(totals.slice(0, 3)).to.deep.equal(['', '9', '']);
       expect(totals[3]).to.include('Lab 1 has no submission time yet');
-      expect(totals[4], 'out of').to.equal('20');
+      expect(totals[4], 'out of').to.equal('');
       expect(rowOfAda('grades.csv'))
         .to.include({'total': '', 'final lab 1': '', 'final lab 2': '9'});
       expect(rowsIn('moodle.csv').map(row => row['Email address']))
