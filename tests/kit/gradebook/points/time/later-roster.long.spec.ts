@@ -136,13 +136,15 @@ describe('the later roster', () => {
   });
 
   for (const [place, Kind] of [['in', CourseStaff], ['without', PlainStaff]] as const) {
-    for (const flaw of ['wrong members', 'wrong times'] as const) {
-      it(`leaves an unmerged copy's ${flaw} as a mere repeat, ${place} a course`, async () => {
+    for (const [flaw, claim, earners] of [
+      ['wrong members', 'overrules a merged copy\'s wrong members with --anyway', 's100: 6'],
+      ['wrong times', 'leaves an unmerged copy\'s wrong times as a mere repeat', 's100: 5'],
+    ] as const) {
+      it(`${claim}, ${place} a course`, async () => {
         const facts = makeFacts('folders');
         const oneDayLate = {...facts, settings: {...facts.settings, labs: dueOnDay(-2)}};
         const steps = [{}, {flaw, way: 'assistant'}, {}] as const;
-        expect(await listEarners(Kind, oneDayLate, steps))
-          .to.equal(flaw === 'wrong members' ? 's101: 6' : 's100: 5');
+        expect(await listEarners(Kind, oneDayLate, steps)).to.equal(earners);
       });
     }
   }
