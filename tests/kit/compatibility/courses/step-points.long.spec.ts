@@ -44,7 +44,7 @@ describe('step points in a stored course', () => {
       .to.include('Lab 4 now has step points. That moves the points of: Learner s2 (s2)\n')
       .and.include('lab 4: 1.83 -> 4.29');
     expect(totals()).to.deep.equal(WITH_STEPS);
-    expect(trial.read('results/journal.jsonl')).to.include('"schema":12');
+    expect(trial.read('results/journal.jsonl')).to.include('"schema":14');
   });
 
   it('count in a course of schema 11, until the field is emptied', async () => {
