@@ -56,7 +56,7 @@ export interface HandIn {
   readonly asGiven?: Stated;
   /** The line's time also stands for these earlier lines of the same files. See old-times.ts. */
   readonly standsFor?: readonly HandIn[];
-  /** By lab: the old times of a roster that such a copy leaves out. */
+  /** Such a copy leaves out these old times of a roster. The keys are labs. */
   readonly skippedTimes?: Readonly<Record<string, string>>;
   /** Of all files; empty if it was refused. */
   readonly digest: string;
